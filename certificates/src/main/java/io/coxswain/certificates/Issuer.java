@@ -35,7 +35,7 @@ public final class Issuer {
     KeyPair keys = generateKeyPair();
     return issueUnchecked(() -> {
       X500Name name = new X500Name(template.subject());
-      var builder = builder(name, template.from(), template.until(), name, keys);
+      var builder = newCertificateBuilder(name, template.from(), template.until(), name, keys);
       addUsagesAndAlternativeNames(builder, template);
       return sign(builder, keys, keys.getPrivate());
     });
@@ -48,7 +48,7 @@ public final class Issuer {
     KeyPair keys = generateKeyPair();
     return issueUnchecked(() -> {
       X500Name name = new X500Name(subject);
-      var builder = builder(name, from, until, name, keys);
+      var builder = newCertificateBuilder(name, from, until, name, keys);
       builder
           .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
           .addExtension(
@@ -67,7 +67,7 @@ public final class Issuer {
     Instant end = ca.certificate().getNotAfter().toInstant();
     return issueUnchecked(() -> {
       var builder =
-          builder(
+          newCertificateBuilder(
               X500Name.getInstance(ca.certificate().getSubjectX500Principal().getEncoded()),
               template.from(),
               template.until().isAfter(end) ? end : template.until(),
@@ -114,7 +114,7 @@ public final class Issuer {
     }
   }
 
-  private static X509v3CertificateBuilder builder(
+  private static X509v3CertificateBuilder newCertificateBuilder(
       X500Name issuer, Instant from, Instant until, X500Name subject, KeyPair keys) {
     UUID serial = UUID.randomUUID();
     return new JcaX509v3CertificateBuilder(

@@ -164,20 +164,21 @@ public record Pem(String source, String text) {
         .getPublicKey(SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(derived));
   }
 
-  private <T> T parseFirst(String what, String blocks, Function<Object, Optional<T>> wanted)
+  private <T> T parseFirst(
+      String description, String blocks, Function<Object, Optional<T>> converter)
       throws IOException {
     try (PEMParser parser = new PEMParser(new StringReader(blocks))) {
       for (Object found = parser.readObject(); found != null; found = parser.readObject()) {
-        Optional<T> fitting = wanted.apply(found);
+        Optional<T> fitting = converter.apply(found);
         if (fitting.isPresent()) {
           return fitting.get();
         }
       }
     } catch (IOException | IllegalArgumentException | IllegalStateException malformed) {
       throw new IOException(
-          source + " holds no " + what + ": the PEM encoding is invalid", malformed);
+          source + " holds no " + description + ": the PEM encoding is invalid", malformed);
     }
-    throw new IOException(source + " holds no " + what + ": " + describeContent());
+    throw new IOException(source + " holds no " + description + ": " + describeContent());
   }
 
   /// A certificate as PEM.
@@ -193,10 +194,10 @@ public record Pem(String source, String text) {
     }
   }
 
-  private static String encode(Object what) {
+  private static String encode(Object pemObject) {
     StringWriter text = new StringWriter();
     try (JcaPEMWriter pem = new JcaPEMWriter(text)) {
-      pem.writeObject(what);
+      pem.writeObject(pemObject);
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }

@@ -7,7 +7,7 @@ import io.coxswain.operator.log.StrayOutput;
 import io.coxswain.operator.metrics.ApiRequestTimer;
 import io.coxswain.operator.metrics.OperatorMetrics;
 import io.coxswain.operator.observe.ApiErrors;
-import io.coxswain.operator.schema.DefinitionCheck;
+import io.coxswain.operator.schema.CrdCheck;
 import io.coxswain.operator.storeclient.GrpcStoreAdmin;
 import io.coxswain.operator.storeclient.MemberDeadlines;
 import io.coxswain.operator.view.Platform;
@@ -79,7 +79,7 @@ public final class Main {
             () ->
                 initialized.get()
                     && (!started.get() || operator.getRuntimeInfo().allEventSourcesAreHealthy()),
-            metrics::text);
+            metrics::scrape);
     LOG.atInfo()
         .addKeyValue("address", ":" + health.port())
         .log("listening for probes and Prometheus");
@@ -113,21 +113,21 @@ public final class Main {
   }
 
   private static void warnIfCrdIsOutdated(KubernetesClient client) {
-    List<String> unknown = DefinitionCheck.unknownFields(client);
+    List<String> unknown = CrdCheck.unknownFields(client);
     if (!unknown.isEmpty()) {
       LOG.atWarn()
           .addKeyValue("reason", "missing " + String.join(", ", unknown))
-          .addKeyValue("remedy", DefinitionCheck.REMEDY)
+          .addKeyValue("remedy", CrdCheck.REMEDY)
           .log("the StoreCluster CRD is older than the operator");
     }
   }
 
   /// Logs the missing RBAC permissions and blocks until they are granted.
-  private static void awaitPermissions(RbacPermissions rights) throws InterruptedException {
+  private static void awaitPermissions(RbacPermissions permissions) throws InterruptedException {
     List<String> before = List.of();
-    for (List<String> missing = missingPermissions(rights);
+    for (List<String> missing = missingPermissions(permissions);
         !missing.isEmpty();
-        missing = missingPermissions(rights)) {
+        missing = missingPermissions(permissions)) {
       if (!missing.equals(before)) {
         LOG.atWarn()
             .addKeyValue("reason", "missing " + String.join("; ", missing))
@@ -139,9 +139,9 @@ public final class Main {
     }
   }
 
-  private static List<String> missingPermissions(RbacPermissions rights) {
+  private static List<String> missingPermissions(RbacPermissions permissions) {
     try {
-      return rights.missing();
+      return permissions.findMissing();
     } catch (KubernetesClientException failure) {
       return List.of("a response from the API server: " + ApiErrors.describe(failure));
     }

@@ -61,29 +61,31 @@ record OperatorSettings(
       throw new IllegalArgumentException(
           "%s is '%s', but must be text or json".formatted(LOG_FORMAT, logFormat));
     }
-    String lease = reader.text(LEASE_NAME).orElse(OWN_NAME);
+    String lease = reader.readString(LEASE_NAME).orElse(OWN_NAME);
 
     return new OperatorSettings(
-        Set.copyOf(reader.list(WATCH_NAMESPACES)),
-        reader.text(POD_NAMESPACE).map(namespace -> new RbacPermissions.Lease(namespace, lease)),
-        reader.text(POD_NAME).orElse(OWN_NAME),
-        (int) reader.number(HEALTH_PORT, DEFAULT_HEALTH_PORT, 0, PORT_MAX),
-        userIds(reader.text(USER_IDS).orElse("auto")),
+        Set.copyOf(reader.readList(WATCH_NAMESPACES)),
+        reader
+            .readString(POD_NAMESPACE)
+            .map(namespace -> new RbacPermissions.Lease(namespace, lease)),
+        reader.readString(POD_NAME).orElse(OWN_NAME),
+        (int) reader.readLong(HEALTH_PORT, DEFAULT_HEALTH_PORT, 0, PORT_MAX),
+        parseUserIds(reader.readString(USER_IDS).orElse("auto")),
         new PlanSettings(
-            reader.text(STORE_IMAGE).orElse(DEFAULT_STORE_IMAGE),
-            reader.text(STORE_VERSION).orElseGet(OperatorSettings::ownVersion),
-            reader.list(STORE_PULL_SECRETS),
+            reader.readString(STORE_IMAGE).orElse(DEFAULT_STORE_IMAGE),
+            reader.readString(STORE_VERSION).orElseGet(OperatorSettings::ownVersion),
+            reader.readList(STORE_PULL_SECRETS),
             Duration.ofSeconds(
-                reader.number(
+                reader.readLong(
                     JOIN_DEADLINE_SECONDS,
                     PlanSettings.JOIN_DEADLINE.toSeconds(),
                     1,
                     DEADLINE_SECONDS_MAX)),
             PlanSettings.REPLACEMENT_PAUSE,
-            reader.text(POD_NAMESPACE)));
+            reader.readString(POD_NAMESPACE)));
   }
 
-  private static PlatformProbe.UserIds userIds(String text) {
+  private static PlatformProbe.UserIds parseUserIds(String text) {
     return switch (text) {
       case "auto" -> PlatformProbe.UserIds.AUTO;
       case "fixed" -> PlatformProbe.UserIds.FIXED;
@@ -108,21 +110,21 @@ record OperatorSettings(
   }
 
   private record Reader(Map<String, String> environment) {
-    Optional<String> text(String variable) {
+    Optional<String> readString(String variable) {
       return Optional.ofNullable(environment.get(variable)).filter(value -> !value.isBlank());
     }
 
     /// Parses a comma-separated list and drops duplicates.
-    List<String> list(String variable) {
-      return Arrays.stream(text(variable).orElse("").split(",", -1))
+    List<String> readList(String variable) {
+      return Arrays.stream(readString(variable).orElse("").split(",", -1))
           .map(String::strip)
           .filter(word -> !word.isEmpty())
           .distinct()
           .toList();
     }
 
-    long number(String variable, long defaultValue, long min, long max) {
-      Optional<String> text = text(variable);
+    long readLong(String variable, long defaultValue, long min, long max) {
+      Optional<String> text = readString(variable);
       if (text.isEmpty()) {
         return defaultValue;
       }

@@ -62,10 +62,10 @@ class LeaderElectionTest {
               .flatMap(LeaderElectionConfiguration::getLeaderCallbacks)
               .orElseThrow();
       callbacks.onNewLeader("operator-1");
-      assertThat(metrics.text()).contains("coxswain_operator_leader 0");
+      assertThat(metrics.scrape()).contains("coxswain_operator_leader 0");
       callbacks.onNewLeader("operator-0");
       callbacks.onStartLeading();
-      assertThat(metrics.text()).contains("coxswain_operator_leader 1");
+      assertThat(metrics.scrape()).contains("coxswain_operator_leader 1");
     }
   }
 }

@@ -22,7 +22,7 @@ class MetricsAreServedTest {
   void afterAPassEveryFamilyIsThere() throws IOException, InterruptedException {
     CountDownLatch told = new CountDownLatch(1);
     try (RunningOperator running = new RunningOperator();
-        HealthServer health = new HealthServer(0, () -> true, running.metrics()::text)) {
+        HealthServer health = new HealthServer(0, () -> true, running.metrics()::scrape)) {
       new LeaderElection(Optional.empty(), "operator-0", running.metrics());
       running.server().refuse(REFUSED, "exceeded quota");
       // The Event about a refused step is the last that a pass does.

@@ -18,7 +18,7 @@ final class ApiRoute {
 
   private ApiRoute() {}
 
-  static void apply(io.fabric8.kubernetes.api.model.Cluster cluster, Config config) {
+  static void configureClient(io.fabric8.kubernetes.api.model.Cluster cluster, Config config) {
     boolean ownProxy = Utils.isNotNullOrEmpty(cluster.getProxyUrl());
     if (ownProxy) {
       useProxy(config, cluster.getProxyUrl());

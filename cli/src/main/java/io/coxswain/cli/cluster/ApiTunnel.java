@@ -25,7 +25,7 @@ final class ApiTunnel {
   private static final int SOCKS_PORT = 1080;
 
   static {
-    ProxyLogin.allowForTunnels();
+    ProxyLogin.allowBasicAuthForTunnels();
   }
 
   private final HostAndPort server;

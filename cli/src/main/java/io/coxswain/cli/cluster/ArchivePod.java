@@ -69,11 +69,11 @@ public final class ArchivePod {
   }
 
   /// The backup agent's command-line flags for connecting to the members.
-  public List<String> memberFlags() {
-    return agentFlags("--(endpoints|server-name|credentials)=.*");
+  public List<String> memberConnectionFlags() {
+    return agentFlagsMatching("--(endpoints|server-name|credentials)=.*");
   }
 
-  private List<String> agentFlags(String pattern) {
+  private List<String> agentFlagsMatching(String pattern) {
     return container.getArgs().stream().filter(flag -> flag.matches(pattern)).toList();
   }
 
@@ -87,7 +87,7 @@ public final class ArchivePod {
         Stream.of(
                 List.of("backup"),
                 command,
-                agentFlags(STORAGE_FLAGS),
+                agentFlagsMatching(STORAGE_FLAGS),
                 List.of(escapeKeyArgument(key)))
             .flatMap(List::stream)
             .toList();
@@ -219,7 +219,7 @@ public final class ArchivePod {
       pod.delete();
     } catch (KubernetesClientException failed) {
       err.printf(
-          "Delete the pod %s yourself, because this failed: %s%n", name, Explanations.of(failed));
+          "Delete the pod %s yourself, because this failed: %s%n", name, ErrorMessages.of(failed));
     }
   }
 }

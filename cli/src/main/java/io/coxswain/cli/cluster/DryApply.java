@@ -31,17 +31,17 @@ public final class DryApply {
           .map(ObjectNode.class::cast)
           .toList();
     } catch (RuntimeException malformed) {
-      throw new UserError("%s is not valid YAML: %s", source, Explanations.of(malformed));
+      throw new UserError("%s is not valid YAML: %s", source, ErrorMessages.of(malformed));
     }
   }
 
   /// Returns the StoreCluster that applying the manifest would produce.
   ///
-  /// @param present the existing StoreCluster, or empty if the apply would create it
+  /// @param existing the existing StoreCluster, or empty if the apply would create it
   public static UntypedStoreCluster run(
-      KubernetesCluster cluster, Optional<UntypedStoreCluster> present, ObjectNode file) {
+      KubernetesCluster cluster, Optional<UntypedStoreCluster> existing, ObjectNode file) {
     KubernetesSerialization serialization = cluster.client().getKubernetesSerialization();
-    if (present.isEmpty()) {
+    if (existing.isEmpty()) {
       return cluster
           .resourceClient(UntypedStoreCluster.class)
           .resource(serialization.convertValue(file, UntypedStoreCluster.class))
@@ -49,7 +49,7 @@ public final class DryApply {
           .fieldValidation(FieldValidateable.Validation.STRICT)
           .create();
     }
-    String applied = present.get().getMetadata().getAnnotations().getOrDefault(LAST_APPLIED, "{}");
+    String applied = existing.get().getMetadata().getAnnotations().getOrDefault(LAST_APPLIED, "{}");
     PatchContext dry =
         new PatchContext.Builder()
             .withPatchType(PatchType.JSON_MERGE)

@@ -153,8 +153,8 @@ final class ExecPlugin {
     }
   }
 
-  private UserError pluginError(String what) {
+  private UserError pluginError(String problem) {
     return new UserError(
-        "the kubeconfig's exec plugin %s %s. Check that kubectl get pods works.", command, what);
+        "the kubeconfig's exec plugin %s %s. Check that kubectl get pods works.", command, problem);
   }
 }

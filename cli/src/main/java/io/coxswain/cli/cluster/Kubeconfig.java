@@ -61,7 +61,7 @@ final class Kubeconfig {
     Optional.ofNullable(config.getCurrentContext())
         .filter(current -> context == null || context.equals(current.getName()))
         .flatMap(kubeconfig::clusterOf)
-        .ifPresent(cluster -> ApiRoute.apply(cluster, config));
+        .ifPresent(cluster -> ApiRoute.configureClient(cluster, config));
     return config;
   }
 

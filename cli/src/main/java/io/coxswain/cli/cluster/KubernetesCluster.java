@@ -163,7 +163,7 @@ public final class KubernetesCluster implements Cluster {
           List.of(names.operatorSecret(), names.userSecret(UserSpec.ROOT), names.clientSecret());
       members =
           new Members(
-              ClientCredentials.of("the cluster's Secret", credentials(secrets)),
+              ClientCredentials.of("the cluster's Secret", resolveCredentials(secrets)),
               names.clientHost());
     }
     return members;
@@ -172,7 +172,7 @@ public final class KubernetesCluster implements Cluster {
   /// Returns the credentials from the command line, with missing entries filled in from a Secret.
   /// If a username was given without a password, that user's Secret is used. Otherwise the first
   /// readable one of `secrets` is used.
-  public Map<String, String> credentials(List<String> secrets) {
+  public Map<String, String> resolveCredentials(List<String> secrets) {
     String user = givenCredentials.get(ClientCredentials.USERNAME);
     Map<String, String> credentials = new HashMap<>(givenCredentials);
     if (user != null && !givenCredentials.containsKey(ClientCredentials.PASSWORD)) {

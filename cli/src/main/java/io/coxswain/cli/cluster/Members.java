@@ -65,13 +65,13 @@ public final class Members implements AutoCloseable {
   }
 
   public List<Reply<DescribeResponse>> describe(List<Address> addresses) {
-    return read(addresses, MemberCall.describe(DESCRIBE_TIMEOUT));
+    return sendReadOnly(addresses, MemberCall.describe(DESCRIBE_TIMEOUT));
   }
 
   /// Sends a read-only request to all members. The first request of this process is retried once if
   /// it times out and no member responds. On a busy machine, loading gRPC can use up that request's
   /// whole deadline.
-  public <T> List<Reply<T>> read(List<Address> addresses, MemberCall<T> request) {
+  public <T> List<Reply<T>> sendReadOnly(List<Address> addresses, MemberCall<T> request) {
     boolean first = !firstRequestSent.getAndSet(true);
     List<Reply<T>> replies = send(addresses, request);
     boolean timedOut =
@@ -104,7 +104,7 @@ public final class Members implements AutoCloseable {
       return new Reply<>(address.member(), Optional.of(response), "", last.certificateExpiry());
     } catch (IOException | StatusRuntimeException failed) {
       Optional.ofNullable(connections.remove(url)).ifPresent(Connection::close);
-      return Reply.failed(address.member(), Explanations.of(failed));
+      return Reply.failed(address.member(), ErrorMessages.of(failed));
     }
   }
 

@@ -56,7 +56,7 @@ public record Namespace(KubernetesClient client, String name) implements AutoClo
       throw all.isEmpty()
           ? notFoundError("no StoreCluster")
           : new UserError(
-              "namespace %s has several StoreClusters. Specify one of: %s", name, names(all));
+              "namespace %s has several StoreClusters. Specify one of: %s", name, formatNames(all));
     }
     return all.getFirst().getMetadata().getName();
   }
@@ -99,7 +99,9 @@ public record Namespace(KubernetesClient client, String name) implements AutoClo
         "there is %s in namespace %s. %s",
         what,
         name,
-        here.isEmpty() ? otherNamespacesHint() : "StoreClusters in this namespace: " + names(here));
+        here.isEmpty()
+            ? otherNamespacesHint()
+            : "StoreClusters in this namespace: " + formatNames(here));
   }
 
   private String otherNamespacesHint() {
@@ -119,7 +121,7 @@ public record Namespace(KubernetesClient client, String name) implements AutoClo
     }
   }
 
-  private static String names(List<UntypedStoreCluster> clusters) {
+  private static String formatNames(List<UntypedStoreCluster> clusters) {
     return clusters.stream()
         .map(cluster -> cluster.getMetadata().getName())
         .collect(Collectors.joining(", "));

@@ -105,9 +105,9 @@ final class AddSiteCommand extends Subcommand {
     };
   }
 
-  private ClusterNames namesForNewSite(ClusterNames inviting) {
-    String namespace = Objects.requireNonNullElse(targetNamespace, inviting.namespace());
-    String chosen = Objects.requireNonNullElse(newName, inviting.name() + "-" + site);
+  private ClusterNames namesForNewSite(ClusterNames existingSite) {
+    String namespace = Objects.requireNonNullElse(targetNamespace, existingSite.namespace());
+    String chosen = Objects.requireNonNullElse(newName, existingSite.name() + "-" + site);
     requireDnsLabel("--target-namespace", namespace);
     requireDnsLabel("--name", chosen);
     if (chosen.length() > NAME_CHARS_MAX || !Character.isLetter(chosen.charAt(0))) {

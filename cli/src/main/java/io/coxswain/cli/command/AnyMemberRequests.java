@@ -24,7 +24,8 @@ final class AnyMemberRequests {
             .filter(address -> described.get(addresses.indexOf(address)).response().isPresent())
             .sorted(
                 Comparator.comparingInt(address ->
-                    rank(described.get(addresses.indexOf(address)).response().orElseThrow())))
+                    preferenceRank(
+                        described.get(addresses.indexOf(address)).response().orElseThrow())))
             .toList();
     StringBuilder failures = new StringBuilder(Reply.describeFailures(described));
     for (Members.Address address : candidates) {
@@ -37,7 +38,7 @@ final class AnyMemberRequests {
     throw Reply.noResponseError(cluster.displayName(), failures.toString());
   }
 
-  private static int rank(DescribeResponse member) {
+  private static int preferenceRank(DescribeResponse member) {
     if (member.getRaft().getLeaderId() == 0 || member.getRaft().getLearner()) {
       return 2;
     }

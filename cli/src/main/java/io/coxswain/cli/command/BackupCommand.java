@@ -47,9 +47,9 @@ final class BackupCommand extends Subcommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    try (Cluster cluster = target().open(name)) {
+    try (Cluster cluster = target().openCluster(name)) {
       if (file != null) {
-        save(cluster, file);
+        saveSnapshot(cluster, file);
       } else if (cluster instanceof KubernetesCluster kubernetes) {
         submitStoreBackup(kubernetes);
       } else {
@@ -92,23 +92,23 @@ final class BackupCommand extends Subcommand {
                 : Optional.of(false)));
   }
 
-  private void save(Cluster cluster, Path to) throws IOException {
+  private void saveSnapshot(Cluster cluster, Path to) throws IOException {
     try (NewFile snapshot = new NewFile(to)) {
       long bytes =
           AnyMemberRequests.sendToAnyMember(
-              cluster, cluster.addresses(), member -> save(member, snapshot));
+              cluster, cluster.addresses(), member -> saveSnapshot(member, snapshot));
       snapshot.commit();
       terminal()
           .out()
           .printf(
               "Done: saved %s (%s) and verified its checksum. The file contains all values"
                   + " unencrypted.%n",
-              to, Units.bytes((double) bytes));
+              to, Units.formatBytes((double) bytes));
     }
   }
 
   /// Saves a snapshot, verifies its SHA-256 trailer, and returns its size.
-  private static long save(Channel member, NewFile snapshot) throws IOException {
+  private static long saveSnapshot(Channel member, NewFile snapshot) throws IOException {
     try (OutputStream out = snapshot.openStream()) {
       Connection.saveSnapshot(member, out);
     }

@@ -57,11 +57,11 @@ final class ConnectCommand extends Subcommand {
       // With sites or a standby, prefer the operator's certificate, because only the root password
       // of the current owner site or primary stays valid.
       Map<String, String> credentials =
-          cluster.credentials(
+          cluster.resolveCredentials(
               site == null && cluster.fetchStoreCluster().getSpec().standby() == null
                   ? List.of(root, names.clientSecret())
                   : List.of(names.operatorSecret(), root, names.clientSecret()));
-      ProcessBuilder process = new ProcessBuilder(command.isEmpty() ? shell() : command);
+      ProcessBuilder process = new ProcessBuilder(command.isEmpty() ? shellCommand() : command);
       process.environment().keySet().removeIf(variable -> variable.startsWith("ETCDCTL_"));
       process.environment().putAll(prepareEnvironment(cluster, credentials));
       if (isEtcdctlWithoutDialTimeout()) {
@@ -92,7 +92,7 @@ final class ConnectCommand extends Subcommand {
         && command.stream().noneMatch(argument -> argument.startsWith("--dial-timeout"));
   }
 
-  private static List<String> shell() {
+  private static List<String> shellCommand() {
     return List.of(Objects.requireNonNullElse(System.getenv("SHELL"), "sh"));
   }
 

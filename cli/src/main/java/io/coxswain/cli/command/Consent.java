@@ -13,12 +13,12 @@ final class Consent {
 
   /// Prints the warning, and prompts for confirmation unless `--yes` is set.
   ///
-  /// @param word the text that the user must type to confirm
-  void require(Terminal terminal, String warning, String word) throws IOException {
+  /// @param confirmationWord the text that the user must type to confirm
+  void require(Terminal terminal, String warning, String confirmationWord) throws IOException {
     if (yes) {
       terminal.printProgress(warning);
     } else {
-      terminal.confirm(warning, word);
+      terminal.confirm(warning, confirmationWord);
     }
   }
 }

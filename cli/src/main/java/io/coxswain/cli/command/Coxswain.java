@@ -1,6 +1,6 @@
 package io.coxswain.cli.command;
 
-import io.coxswain.cli.cluster.Explanations;
+import io.coxswain.cli.cluster.ErrorMessages;
 import io.coxswain.cli.screen.Terminal;
 import java.util.Map;
 import java.util.Objects;
@@ -95,7 +95,7 @@ public final class Coxswain {
         .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
         .setParameterExceptionHandler((wrong, _) -> reportUsageError(wrong, terminal))
         .setExecutionExceptionHandler((failed, _, _) -> {
-          terminal.printError(Explanations.of(failed));
+          terminal.printError(ErrorMessages.of(failed));
           return 1;
         });
   }
@@ -106,14 +106,14 @@ public final class Coxswain {
         Coxswain.class.getPackage().getImplementationVersion(), "0.0.0");
   }
 
-  private static int reportUsageError(ParameterException wrong, Terminal terminal) {
-    CommandLine command = wrong.getCommandLine();
-    if (String.valueOf(wrong.getMessage()).equals("Missing required subcommand")) {
+  private static int reportUsageError(ParameterException usageError, Terminal terminal) {
+    CommandLine command = usageError.getCommandLine();
+    if (String.valueOf(usageError.getMessage()).equals("Missing required subcommand")) {
       command.usage(terminal.err());
       return 1;
     }
-    terminal.printError(String.valueOf(wrong.getMessage()).replace("Error: ", ""));
-    UnmatchedArgumentException.printSuggestions(wrong, terminal.err());
+    terminal.printError(String.valueOf(usageError.getMessage()).replace("Error: ", ""));
+    UnmatchedArgumentException.printSuggestions(usageError, terminal.err());
     terminal.err().printf("See: %s --help%n", command.getCommandSpec().qualifiedName());
     return 1;
   }

@@ -44,7 +44,7 @@ final class DiagnoseCommand extends Subcommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    try (Cluster cluster = target().open(name)) {
+    try (Cluster cluster = target().openCluster(name)) {
       Facts facts = Facts.collect(cluster);
       ClusterReport report = ClusterReports.of(facts);
       terminal()

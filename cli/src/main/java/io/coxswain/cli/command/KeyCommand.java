@@ -84,7 +84,7 @@ abstract class KeyCommand extends Subcommand {
   }
 
   final KeyClient connect(Arguments arguments, KeySpan span, KeyClient.Access access) {
-    return new KeyClient(target().open(arguments.cluster()), access, span.key());
+    return new KeyClient(target().openCluster(arguments.cluster()), access, span.key());
   }
 
   static KeyClient.Access readAccess(boolean serializable) {

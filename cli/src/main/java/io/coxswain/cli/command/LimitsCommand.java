@@ -40,7 +40,7 @@ final class LimitsCommand extends Subcommand {
   @Override
   public Integer call() {
     validate();
-    try (Cluster cluster = target().open(name)) {
+    try (Cluster cluster = target().openCluster(name)) {
       if (cluster instanceof KubernetesCluster
           && (set != null || (remove != null && remove.startsWith(MANAGED)))) {
         throw new UserError(
@@ -50,11 +50,11 @@ final class LimitsCommand extends Subcommand {
       }
       TenantRequests tenants = new TenantRequests(cluster, cluster.addresses());
       if (set != null) {
-        set(tenants, set);
+        createOrUpdateTenant(tenants, set);
       } else if (remove != null) {
-        remove(tenants, remove);
+        removeTenant(tenants, remove);
       } else {
-        LimitsReport report = tenants.report();
+        LimitsReport report = tenants.fetchReport();
         terminal().show(output.format, report, LimitsScreen.render(report, terminal().style()));
       }
     }
@@ -74,7 +74,7 @@ final class LimitsCommand extends Subcommand {
     settings.validate();
   }
 
-  private void set(TenantRequests tenants, String tenant) {
+  private void createOrUpdateTenant(TenantRequests tenants, String tenant) {
     Optional<Tenant> present = tenants.find(tenant);
     if (present.isEmpty() && tenant.startsWith(MANAGED)) {
       throw new UserError(
@@ -89,7 +89,7 @@ final class LimitsCommand extends Subcommand {
     printDone(tenant, present.isEmpty() ? "created" : "updated");
   }
 
-  private void remove(TenantRequests tenants, String tenant) {
+  private void removeTenant(TenantRequests tenants, String tenant) {
     if (tenants.find(tenant).isEmpty()) {
       throw new UserError("there is no tenant %s. Omit --remove to list the tenants.", tenant);
     }

@@ -44,12 +44,12 @@ record Manifests(KubernetesCluster cluster, String namespace) {
 
   /// Copies the spec fields that mean the same in another Kubernetes cluster.
   ///
-  /// @param more the JSON pointers of further fields to copy
-  ObjectNode portableSpec(StoreCluster resource, String... more) {
+  /// @param extraFields the JSON pointers of further fields to copy
+  ObjectNode portableSpec(StoreCluster resource, String... extraFields) {
     JsonNode source = serialization().convertValue(resource.getSpec(), JsonNode.class);
     ObjectNode spec = JsonNodeFactory.instance.objectNode();
     spec.putObject("tls");
-    for (String field : Stream.concat(PORTABLE.stream(), Stream.of(more)).toList()) {
+    for (String field : Stream.concat(PORTABLE.stream(), Stream.of(extraFields)).toList()) {
       JsonPointer path = JsonPointer.compile(field);
       if (!source.at(path).isMissingNode()) {
         spec.withObject(path.head()).set(path.last().getMatchingProperty(), source.at(path));

@@ -38,7 +38,7 @@ final class MoveLeaderCommand extends Subcommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    try (Cluster cluster = target().open(name)) {
+    try (Cluster cluster = target().openCluster(name)) {
       if (cluster instanceof KubernetesCluster kubernetes) {
         Requests.requireMembers(kubernetes, to == null ? List.of() : List.of(to));
         requests.submitTask(

@@ -122,7 +122,7 @@ final class PlanCommand extends Subcommand {
             PlanSettings.JOIN_DEADLINE,
             PlanSettings.REPLACEMENT_PAUSE,
             Optional.empty());
-    return DryRun.of(
+    return DryRun.forecast(
         proposed,
         cluster.client(),
         endpoint ->

@@ -82,7 +82,7 @@ final class PrefixRestoreOptions {
             // Omit this flag unless it is set, because release 0.3 does not support it.
             .add("recreate-leased", recreateLeased ? "true" : null)
             .add("cluster-id", clusterId)
-            .addAll(pod.memberFlags());
+            .addAll(pod.memberConnectionFlags());
     return pod.run(command.list(), requireNonNull(prefix), terminal.out(), terminal.err());
   }
 }

@@ -64,7 +64,7 @@ final class PromoteCommand extends Subcommand {
       }
       Optional<Condition> takeover = KubernetesCluster.condition(resource, "TakeoverReady");
       if (dryRun) {
-        printCheck(
+        reportTakeoverCheck(
             takeover.filter(found ->
                 Objects.equals(
                     found.observedGeneration(), resource.getMetadata().getGeneration())));
@@ -80,20 +80,21 @@ final class PromoteCommand extends Subcommand {
                 + " is lost permanently, use --force --unfence.",
             cluster.displayName());
       }
-      consent.require(terminal(), warning(cluster.displayName(), status), cluster.names().name());
+      consent.require(
+          terminal(), warningText(cluster.displayName(), status), cluster.names().name());
       requests.submitTask(
           cluster,
           terminal(),
           "promote",
           StoreTaskSpecBuilder.builder()
               .cluster(cluster.names().name())
-              .promote(operation())
+              .promote(buildPromoteSpec())
               .build());
     }
     return 0;
   }
 
-  private void printCheck(Optional<Condition> current) {
+  private void reportTakeoverCheck(Optional<Condition> current) {
     Condition takeover =
         current.orElseThrow(() ->
             new UserError(
@@ -105,7 +106,7 @@ final class PromoteCommand extends Subcommand {
     terminal().out().println("The takeover check passes: %s.".formatted(takeover.message()));
   }
 
-  private StoreTaskSpec.Promote operation() {
+  private StoreTaskSpec.Promote buildPromoteSpec() {
     return StoreTaskSpecPromoteBuilder.builder()
         .force(force ? true : null)
         .unfence(unfence ? true : null)
@@ -113,7 +114,7 @@ final class PromoteCommand extends Subcommand {
         .build();
   }
 
-  private String warning(String title, @Nullable StandbyStatus status) {
+  private String warningText(String title, @Nullable StandbyStatus status) {
     if (unfence) {
       return "This makes %s the primary even if it is fenced. All writes of its successor are lost, so consider restoring the successor's backup instead."
           .formatted(title);

@@ -40,11 +40,11 @@ final class Requests {
   /// Throws if a name is not that of a member in this site. Called before a request is submitted.
   ///
   /// @return the members of all sites
-  static List<String> requireMembers(KubernetesCluster cluster, List<String> named) {
+  static List<String> requireMembers(KubernetesCluster cluster, List<String> memberNames) {
     StoreCluster resource = cluster.fetchStoreCluster();
     List<SitesStatus.Member> everywhere = Sites.members(resource);
     for (SitesStatus.Member member : everywhere) {
-      if (named.contains(member.name()) && cluster.names().ordinal(member.name()).isEmpty()) {
+      if (memberNames.contains(member.name()) && cluster.names().ordinal(member.name()).isEmpty()) {
         throw new UserError(
             "%s is in another site. Run this command on the StoreCluster of that site.",
             member.name());
@@ -55,7 +55,7 @@ final class Requests {
             .flatMap(List::stream)
             .map(MemberStatus::name)
             .toList();
-    named.forEach(member -> requireMember(cluster.displayName(), members, member));
+    memberNames.forEach(member -> requireMember(cluster.displayName(), members, member));
     return everywhere.isEmpty()
         ? members
         : everywhere.stream().map(SitesStatus.Member::name).toList();
@@ -172,10 +172,12 @@ final class Requests {
 
   /// Reads an object with retries, because the operation continues during a short outage of the API
   /// server.
-  static <T> T getWithRetries(Resource<T> request, String ifGone) throws InterruptedException {
+  static <T> T getWithRetries(Resource<T> request, String notFoundMessage)
+      throws InterruptedException {
     for (int failed = 0; ; failed++) {
       try {
-        return Optional.ofNullable(request.get()).orElseThrow(() -> new UserError("%s", ifGone));
+        return Optional.ofNullable(request.get())
+            .orElseThrow(() -> new UserError("%s", notFoundMessage));
       } catch (KubernetesClientException unanswered) {
         if (failed == FAILED_POLLS_MAX || unanswered.getCode() / 100 == 4) {
           throw unanswered;

@@ -77,7 +77,10 @@ final class RestoreCommand extends Subcommand {
               .formatted(cluster.displayName(), moment),
           cluster.names().name());
       requests.submitTask(
-          cluster, terminal(), "restore", StoreTaskSpec.restore(cluster.names().name(), spec()));
+          cluster,
+          terminal(),
+          "restore",
+          StoreTaskSpec.restore(cluster.names().name(), buildRestoreSpec()));
       if (!requests.noWait) {
         terminal()
             .printProgress(
@@ -104,10 +107,10 @@ final class RestoreCommand extends Subcommand {
   }
 
   private RestoreSpec.At restorePoint() {
-    return new RestoreSpec.At(time == null ? null : parse(time).toString(), revision);
+    return new RestoreSpec.At(time == null ? null : parseTime(time).toString(), revision);
   }
 
-  private RestoreSpec spec() {
+  private RestoreSpec buildRestoreSpec() {
     return backup != null
         ? RestoreSpecBuilder.builder()
             .from(RestoreSpecFromBuilder.builder().backup(backup).build())
@@ -135,7 +138,7 @@ final class RestoreCommand extends Subcommand {
   /// the time.
   private String describePointInTime(KubernetesCluster cluster, StoreCluster resource) {
     Optional<Instant> oldest = earliestRestorableTime(resource);
-    Optional<Instant> wanted = Optional.ofNullable(time).map(RestoreCommand::parse);
+    Optional<Instant> wanted = Optional.ofNullable(time).map(RestoreCommand::parseTime);
     if (oldest.isEmpty()
         || wanted
             .filter(at -> at.isBefore(oldest.get()) || at.isAfter(Instant.now()))
@@ -146,7 +149,7 @@ final class RestoreCommand extends Subcommand {
     return wanted.map(Instant::toString).orElse("revision " + revision);
   }
 
-  private static Instant parse(String text) {
+  private static Instant parseTime(String text) {
     try {
       return OffsetDateTime.parse(text).toInstant();
     } catch (DateTimeParseException malformed) {

@@ -38,7 +38,7 @@ final class StatusCommand extends Subcommand {
       showAll();
       return 0;
     }
-    try (Cluster cluster = target().open(name)) {
+    try (Cluster cluster = target().openCluster(name)) {
       watch.show(terminal(), output.format, () -> renderFrame(cluster));
     }
     return 0;

@@ -87,7 +87,7 @@ final class TargetOptions {
 
   /// @param name the StoreCluster's name. If null, the endpoints are used, or else the namespace's
   ///     only StoreCluster.
-  Cluster open(@Nullable String name) {
+  Cluster openCluster(@Nullable String name) {
     if (endpoints != null && name != null) {
       throw new UserError("specify a StoreCluster (%s) or --endpoints, not both.", name);
     }
@@ -158,11 +158,12 @@ final class TargetOptions {
   private Map<String, String> credentials(Map<String, String> variables) {
     Map<String, String> entries = new HashMap<>();
     flagOrVariable(authority, "CACERT", variables)
-        .ifPresent(file -> entries.put(ClientCredentials.CA_CERTIFICATE, read("--cacert", file)));
+        .ifPresent(
+            file -> entries.put(ClientCredentials.CA_CERTIFICATE, readFile("--cacert", file)));
     flagOrVariable(certificate, "CERT", variables)
-        .ifPresent(file -> entries.put(ClientCredentials.CERTIFICATE, read("--cert", file)));
+        .ifPresent(file -> entries.put(ClientCredentials.CERTIFICATE, readFile("--cert", file)));
     flagOrVariable(key, "KEY", variables)
-        .ifPresent(file -> entries.put(ClientCredentials.KEY, read("--key", file)));
+        .ifPresent(file -> entries.put(ClientCredentials.KEY, readFile("--key", file)));
     if (entries.containsKey(ClientCredentials.CERTIFICATE)
         != entries.containsKey(ClientCredentials.KEY)) {
       throw new UserError("--cert and --key must be used together.");
@@ -185,7 +186,7 @@ final class TargetOptions {
                 .filter(value -> !value.isEmpty()));
   }
 
-  private static String read(String flag, String file) {
+  private static String readFile(String flag, String file) {
     try {
       return Files.readString(Path.of(file), StandardCharsets.ISO_8859_1);
     } catch (IOException unreadable) {

@@ -69,7 +69,8 @@ final class TenantOptions {
   /// @throws UserError if a value is invalid
   void validate() {
     // Reject the suffixes n, u and m, because Kubernetes reads 200m as a fifth of a byte.
-    if (bytes != null && (bytes.matches("-.*|.*[num]") || Quantities.amount(bytes).isEmpty())) {
+    if (bytes != null
+        && (bytes.matches("-.*|.*[num]") || Quantities.parseAmount(bytes).isEmpty())) {
       throw new UserError(
           "--max-bytes is '%s', but must be a size such as 200Mi, 1.5Gi or 500M.", bytes);
     }
@@ -87,8 +88,8 @@ final class TenantOptions {
     }
   }
 
-  Tenant applyTo(Tenant present) {
-    Tenant.Builder tenant = present.toBuilder();
+  Tenant applyTo(Tenant existing) {
+    Tenant.Builder tenant = existing.toBuilder();
     if (prefixes != null) {
       tenant
           .clearPrefixes()

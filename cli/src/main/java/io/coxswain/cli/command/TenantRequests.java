@@ -8,7 +8,7 @@ import io.coxswain.api.admin.PutTenantRequest;
 import io.coxswain.api.admin.Tenant;
 import io.coxswain.api.admin.TenantStatus;
 import io.coxswain.cli.cluster.Cluster;
-import io.coxswain.cli.cluster.Explanations;
+import io.coxswain.cli.cluster.ErrorMessages;
 import io.coxswain.cli.cluster.Members;
 import io.coxswain.cli.cluster.Reply;
 import io.coxswain.cli.cluster.UserError;
@@ -45,8 +45,8 @@ final class TenantRequests {
   }
 
   /// Lists the tenants with a linearizable read, which needs a quorum.
-  LimitsReport report() {
-    List<Reply<ListTenantsResponse>> replies = cluster.members().read(addresses, LIST);
+  LimitsReport fetchReport() {
+    List<Reply<ListTenantsResponse>> replies = cluster.members().sendReadOnly(addresses, LIST);
     if (replies.stream().allMatch(reply -> reply.response().isEmpty())) {
       throw Reply.noResponseError(cluster.displayName(), Reply.describeFailures(replies));
     }
@@ -55,14 +55,14 @@ final class TenantRequests {
 
   /// Lists the tenants with a serializable read, which needs no quorum. It tolerates members whose
   /// release has no tenants.
-  LimitsReport localReport() {
+  LimitsReport fetchSerializableReport() {
     ListTenantsRequest request = ListTenantsRequest.newBuilder().setSerializable(true).build();
     var list =
         MemberCall.of(AdminGrpc.getListTenantsMethod(), request, Members.DESCRIBE_TIMEOUT)
             .emptyOnError(Failures::isUnimplemented);
     ListTenantsResponse none = ListTenantsResponse.getDefaultInstance();
     return LimitsReport.of(
-        cluster.members().read(addresses, one -> list.execute(one).orElse(none)));
+        cluster.members().sendReadOnly(addresses, one -> list.execute(one).orElse(none)));
   }
 
   Optional<Tenant> find(String name) {
@@ -91,7 +91,7 @@ final class TenantRequests {
             return request.execute(member);
           } catch (StatusRuntimeException failed) {
             if (REJECTIONS.contains(failed.getStatus().getCode())) {
-              throw new UserError("the limits were not changed: %s", Explanations.of(failed));
+              throw new UserError("the limits were not changed: %s", ErrorMessages.of(failed));
             }
             throw failed;
           }

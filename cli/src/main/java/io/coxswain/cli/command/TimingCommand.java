@@ -29,7 +29,7 @@ final class TimingCommand extends Subcommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    try (Cluster cluster = target().open(name)) {
+    try (Cluster cluster = target().openCluster(name)) {
       watch.show(terminal(), output.format, () -> renderFrame(cluster));
     }
     return 0;
@@ -37,7 +37,7 @@ final class TimingCommand extends Subcommand {
 
   private WatchOptions.Frame renderFrame(Cluster cluster) {
     List<Reply<MemberHistory>> replies =
-        cluster.members().read(cluster.addresses(), MemberHistory::fetch);
+        cluster.members().sendReadOnly(cluster.addresses(), MemberHistory::fetch);
     TimingReport report = TimingReports.of(cluster.displayName(), replies);
     int changesMax = watch.enabled ? WATCHED_CHANGES_MAX : Integer.MAX_VALUE;
     return new WatchOptions.Frame(

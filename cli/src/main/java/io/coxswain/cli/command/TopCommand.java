@@ -58,7 +58,7 @@ final class TopCommand extends Subcommand {
     requireInRange("--seconds", seconds, 60);
     requireInRange("--depth", depth, 16);
     requireInRange("--limit", limit, 1000);
-    try (Cluster cluster = target().open(name)) {
+    try (Cluster cluster = target().openCluster(name)) {
       Members members = cluster.members();
       List<Members.Address> addresses = cluster.addresses();
       MeasureKeysResponse sizes =
@@ -75,7 +75,7 @@ final class TopCommand extends Subcommand {
           UsageReport.of(
               sampleTraffic(members, addresses),
               sizes,
-              new TenantRequests(cluster, addresses).localReport(),
+              new TenantRequests(cluster, addresses).fetchSerializableReport(),
               limit,
               addressLabeler(cluster));
       terminal().show(output.format, report, TopScreen.render(report, terminal().style()));

@@ -1,6 +1,6 @@
 package io.coxswain.cli.command;
 
-import io.coxswain.cli.cluster.Explanations;
+import io.coxswain.cli.cluster.ErrorMessages;
 import io.coxswain.cli.screen.Terminal;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -45,7 +45,7 @@ final class WatchOptions {
   /// Replaces the screen with the error, so that stale output does not look current.
   private static void showFailure(
       Terminal terminal, Terminal.Format format, RuntimeException failure) {
-    String text = "error: " + Explanations.of(failure);
+    String text = "error: " + ErrorMessages.of(failure);
     if (format == Terminal.Format.TEXT) {
       terminal.redraw(text + "\nRetrying; press Ctrl-C to exit.\n");
     } else {

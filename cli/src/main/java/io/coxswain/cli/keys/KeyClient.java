@@ -7,7 +7,7 @@ import io.coxswain.api.etcd.KVGrpc;
 import io.coxswain.api.etcd.RangeRequest;
 import io.coxswain.api.etcd.RangeResponse;
 import io.coxswain.cli.cluster.Cluster;
-import io.coxswain.cli.cluster.Explanations;
+import io.coxswain.cli.cluster.ErrorMessages;
 import io.coxswain.cli.cluster.Members;
 import io.coxswain.cli.cluster.Reply;
 import io.coxswain.cli.cluster.UserError;
@@ -215,7 +215,7 @@ public final class KeyClient implements AutoCloseable {
       case NO_LEADER -> "the member has no leader, or its cluster is fenced";
       case COMPACTED ->
           "the revision of this read has been compacted. Read again at a later revision.";
-      case null, default -> Explanations.of(failed).replaceFirst("^[A-Z_]+: ", "");
+      case null, default -> ErrorMessages.of(failed).replaceFirst("^[A-Z_]+: ", "");
     };
   }
 

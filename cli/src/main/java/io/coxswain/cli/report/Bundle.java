@@ -7,7 +7,7 @@ import com.google.protobuf.util.JsonFormat;
 import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.text.SafeText;
 import io.coxswain.cli.cluster.Cluster;
-import io.coxswain.cli.cluster.Explanations;
+import io.coxswain.cli.cluster.ErrorMessages;
 import io.coxswain.cli.cluster.KubernetesCluster;
 import io.coxswain.cli.cluster.Members;
 import io.coxswain.cli.cluster.Reply;
@@ -103,7 +103,7 @@ public final class Bundle {
     try {
       files.put(name, content.read());
     } catch (IOException | KubernetesClientException failed) {
-      missing.add(name + ": " + Explanations.of(failed));
+      missing.add(name + ": " + ErrorMessages.of(failed));
     }
   }
 

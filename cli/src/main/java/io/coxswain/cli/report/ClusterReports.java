@@ -29,7 +29,7 @@ public final class ClusterReports {
 
   public static ClusterReport of(Facts facts) {
     List<ClusterReport.Member> members = MemberRows.of(facts);
-    Boolean available = available(facts).orElse(null);
+    Boolean available = determineAvailability(facts).orElse(null);
     List<Problem> problems = Problems.of(facts, members, available);
     Optional<DescribeResponse> freshest = facts.freshestResponse();
     return new ClusterReport(
@@ -44,22 +44,22 @@ public final class ClusterReports {
         featureLevel(facts).orElse(null),
         members,
         SitesReport.of(facts).orElse(null),
-        freshest.map(ClusterReports::timing).orElse(null),
-        space(facts).orElse(null),
-        facts.condition("BackupReady").map(ready -> backup(facts, ready)).orElse(null),
+        freshest.map(ClusterReports::buildTimingSection).orElse(null),
+        buildSpaceSection(facts).orElse(null),
+        facts.condition("BackupReady").map(ready -> buildBackupSection(facts, ready)).orElse(null),
         facts.status().standby(),
         facts.status().connection(),
         certificates(facts),
         facts
             .condition("Progressing")
-            .map(progressing -> operator(facts, progressing))
+            .map(progressing -> buildOperatorSection(facts, progressing))
             .orElse(null),
         problems);
   }
 
   /// Determines availability from the leader's response. If the CLI cannot reach the leader, it
   /// uses a follower's response, and if no member responds, the `Available` condition.
-  private static Optional<Boolean> available(Facts facts) {
+  private static Optional<Boolean> determineAvailability(Facts facts) {
     return facts
         .leader()
         .map(leader -> hasQuorum(leader.getRaft()))
@@ -104,7 +104,7 @@ public final class ClusterReports {
             pending.map(FeatureLevelStatus::message).orElse(null)));
   }
 
-  private static ClusterReport.Timing timing(DescribeResponse member) {
+  private static ClusterReport.Timing buildTimingSection(DescribeResponse member) {
     Assessment assessment = member.getAssessment();
     return new ClusterReport.Timing(
         TimeUnit.NANOSECONDS.toMillis(member.getTiming().getCurrent().getHeartbeatNanos()),
@@ -113,7 +113,7 @@ public final class ClusterReports {
         assessment.hasTarget() ? assessment.getTarget().getReason() : null);
   }
 
-  private static Optional<ClusterReport.Space> space(Facts facts) {
+  private static Optional<ClusterReport.Space> buildSpaceSection(Facts facts) {
     List<SpaceStatus> all = facts.responses().map(DescribeResponse::getSpace).toList();
     return all.stream()
         .min(
@@ -130,7 +130,7 @@ public final class ClusterReports {
                     .toList()));
   }
 
-  private static ClusterReport.Backup backup(Facts facts, Condition ready) {
+  private static ClusterReport.Backup buildBackupSection(Facts facts, Condition ready) {
     Optional<BackupStatus> status = Optional.ofNullable(facts.status().backup());
     return new ClusterReport.Backup(
         ready.reason(),
@@ -153,7 +153,7 @@ public final class ClusterReports {
         .toList();
   }
 
-  private static ClusterReport.Operator operator(Facts facts, Condition progressing) {
+  private static ClusterReport.Operator buildOperatorSection(Facts facts, Condition progressing) {
     OperationStatus operation = facts.status().operation();
     return new ClusterReport.Operator(
         progressing.reason(),

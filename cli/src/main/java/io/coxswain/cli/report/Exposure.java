@@ -9,7 +9,7 @@ import java.util.Optional;
 final class Exposure {
   private Exposure() {}
 
-  static Optional<Problem> problem(StoreCluster cluster) {
+  static Optional<Problem> findPlaintextProblem(StoreCluster cluster) {
     return Optional.ofNullable(cluster.getSpec())
         .flatMap(PlaintextExposure::of)
         .map(exposure ->

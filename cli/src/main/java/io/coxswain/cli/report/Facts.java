@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /// The raw inputs of a [ClusterReport].
 ///
 /// @param resource the StoreCluster, or empty without Kubernetes
-/// @param stalls see [OlderMembers#detectStalls]
+/// @param stalls see [LegacyMemberHealth#detectStalls]
 public record Facts(
     String title,
     Instant now,
@@ -59,7 +59,8 @@ public record Facts(
         kubernetes.map(found -> KubernetesCluster.listOrEmpty(found::tasks)).orElse(List.of());
     Map<String, Instant> expiries = cluster.certificateExpiries();
     List<Reply<DescribeResponse>> replied = replies.join();
-    List<Finding> stalls = OlderMembers.detectStalls(cluster.members(), addresses.join(), replied);
+    List<Finding> stalls =
+        LegacyMemberHealth.detectStalls(cluster.members(), addresses.join(), replied);
     return new Facts(
         cluster.displayName(), Instant.now(), replied, resource, tasks, expiries, stalls);
   }
@@ -85,7 +86,7 @@ public record Facts(
   List<Finding> healthFindings() {
     Health inferred =
         Health.newBuilder()
-            .addAllFindings(OlderMembers.findCutOffVoters(this))
+            .addAllFindings(LegacyMemberHealth.findCutOffVoters(this))
             .addAllFindings(stalls)
             .build();
     return HealthFindings.union(

@@ -21,7 +21,10 @@ final class HealthProblems {
             members.stream()
                 .noneMatch(one -> one.silence() != null && isUnreachable(finding, one.name())))
         .map(finding ->
-            Problem.of(finding.toBuilder().setHarmful(!isPlanned(facts, members, finding)).build()))
+            Problem.of(
+                finding.toBuilder()
+                    .setHarmful(!isCausedByPlannedWork(facts, members, finding))
+                    .build()))
         .toList();
   }
 
@@ -40,7 +43,7 @@ final class HealthProblems {
   }
 
   /// Whether an operator is starting or stopping a member that the finding names.
-  private static boolean isPlanned(Facts facts, List<Member> members, Finding finding) {
+  private static boolean isCausedByPlannedWork(Facts facts, List<Member> members, Finding finding) {
     return members.stream()
         .filter(member -> HealthFindings.culprits(finding).contains(member.name()))
         .anyMatch(member ->

@@ -35,7 +35,7 @@ public record MemberHistory(
     return history.orElse(DescribeTimingHistoryResponse.getDefaultInstance());
   }
 
-  Instant timeOf(long ageMillis) {
+  Instant ageToInstant(long ageMillis) {
     return receivedAt.minusMillis(ageMillis);
   }
 }

@@ -96,7 +96,7 @@ final class Problems {
     }
     CONDITIONS.forEach(problems::addIfUnhealthy);
     facts.resource().ifPresent(problems::addIfUnreconciled);
-    facts.resource().flatMap(Exposure::problem).ifPresent(problems.found::add);
+    facts.resource().flatMap(Exposure::findPlaintextProblem).ifPresent(problems.found::add);
     return problems.found.stream()
         .sorted(
             Comparator.comparing((Problem problem) -> !problem.harmful())
@@ -193,7 +193,7 @@ final class Problems {
   private void addFindings() {
     Optional<DescribeResponse> freshest = facts.freshestResponse();
     if (freshest.isPresent()) {
-      Problem.allOf(freshest.get().getAssessment()).forEach(this::addUnlessListed);
+      Problem.fromAssessment(freshest.get().getAssessment()).forEach(this::addUnlessListed);
       return;
     }
     Stream.ofNullable(facts.status().timing())

@@ -84,8 +84,8 @@ public final class TimingReports {
         formatTime(now),
         merged.currentEpoch().timeouts(),
         freshest.getAssessment().getPolicy().getAutomatic(),
-        epoch(merged.currentEpoch()).reason(),
-        merged.target().orElse(null),
+        toReportEpoch(merged.currentEpoch()).reason(),
+        merged.targetTimeouts().orElse(null),
         merged.epochs(),
         merged.roundTrips(),
         merged.seriesPerMember(_ -> true, TimingSample::getPauseMillis),
@@ -117,7 +117,7 @@ public final class TimingReports {
     return new ObservedEpoch(now, epoch.build());
   }
 
-  private Optional<TimingReport.Target> target() {
+  private Optional<TimingReport.Target> targetTimeouts() {
     Assessment assessment = freshest.getAssessment();
     TimingProposal target = assessment.getTarget();
     Timeouts timeouts = Timeouts.of(target.getHeartbeatMillis(), target.getElectionMillis());
@@ -139,7 +139,7 @@ public final class TimingReports {
       for (TimingEpoch epoch : member.historyOrEmpty().getEpochsList()) {
         byEpoch.merge(
             epoch.getEpoch(),
-            new ObservedEpoch(member.timeOf(epoch.getAgeMillis()), epoch),
+            new ObservedEpoch(member.ageToInstant(epoch.getAgeMillis()), epoch),
             ObservedEpoch::merge);
       }
     }
@@ -159,10 +159,10 @@ public final class TimingReports {
       }
       ordered.addFirst(seen);
     }
-    return ordered.stream().map(TimingReports::epoch).toList();
+    return ordered.stream().map(TimingReports::toReportEpoch).toList();
   }
 
-  private static Epoch epoch(ObservedEpoch seen) {
+  private static Epoch toReportEpoch(ObservedEpoch seen) {
     boolean tuned = !seen.epoch().getReason().isEmpty();
     return new Epoch(
         seen.epoch().getEpoch(),
@@ -177,10 +177,11 @@ public final class TimingReports {
     for (MemberHistory member : members) {
       for (TimingSample sample : member.historyOrEmpty().getSamplesList()) {
         for (RoundTripSample trip : sample.getRoundTripsList()) {
-          List<String> pair = Stream.of(name(member), name(trip.getMemberId())).sorted().toList();
+          List<String> pair =
+              Stream.of(memberName(member), memberName(trip.getMemberId())).sorted().toList();
           byPair
               .computeIfAbsent(pair, _ -> new ArrayList<>())
-              .add(point(member, sample, trip.getMillis()));
+              .add(toPoint(member, sample, trip.getMillis()));
         }
       }
     }
@@ -199,23 +200,23 @@ public final class TimingReports {
         .filter(member -> member.history().isPresent())
         .map(member ->
             new Series(
-                List.of(name(member)),
+                List.of(memberName(member)),
                 member.historyOrEmpty().getSamplesList().stream()
                     .filter(measured)
-                    .map(sample -> point(member, sample, millis.applyAsDouble(sample)))
+                    .map(sample -> toPoint(member, sample, millis.applyAsDouble(sample)))
                     .toList()))
         .toList();
   }
 
-  private static Point point(MemberHistory member, TimingSample sample, double millis) {
+  private static Point toPoint(MemberHistory member, TimingSample sample, double millis) {
     return new Point(
         formatTime(startTime(member, sample)),
-        formatTime(member.timeOf(sample.getAgeMillis())),
+        formatTime(member.ageToInstant(sample.getAgeMillis())),
         Math.rint(millis * 1000) / 1000);
   }
 
   private static Instant startTime(MemberHistory member, TimingSample sample) {
-    return member.timeOf(sample.getAgeMillis() + sample.getDurationMillis());
+    return member.ageToInstant(sample.getAgeMillis() + sample.getDurationMillis());
   }
 
   private Instant startTime(MemberHistory member) {
@@ -246,12 +247,12 @@ public final class TimingReports {
         : Optional.empty();
   }
 
-  private String name(MemberHistory member) {
-    return name(member.described().getIdentity().getMemberId());
+  private String memberName(MemberHistory member) {
+    return memberName(member.described().getIdentity().getMemberId());
   }
 
   /// Returns the member's name, or its hex ID if it was removed.
-  private String name(long id) {
+  private String memberName(long id) {
     return freshest.getMembership().getMembersList().stream()
         .filter(member -> member.getID() == id)
         .map(SiteLayout::nameOf)

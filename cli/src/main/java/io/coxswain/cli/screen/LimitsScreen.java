@@ -76,7 +76,7 @@ public final class LimitsScreen {
   }
 
   private static List<String> usageCells(Row tenant) {
-    LongFunction<String> size = bytes -> Units.bytes((double) bytes);
+    LongFunction<String> size = bytes -> Units.formatBytes((double) bytes);
     boolean hasPrefixes = !tenant.prefixes().isEmpty();
     boolean hasUsers = !tenant.users().isEmpty();
     long wouldReject = resourceUsages(tenant).mapToLong(Usage::wouldReject).sum();

@@ -20,19 +20,19 @@ public final class OverviewScreen {
     for (Row row : overview.clusters()) {
       String state = row.state().name().toLowerCase(Locale.ROOT);
       table.add(
-          tone(row),
+          severityTone(row),
           List.of(row.namespace(), row.name(), row.ready(), row.leader(), state, row.reason()));
       if (!row.reason().equals("Reconciled")) {
         messages
             .append('\n')
-            .append(style.wrapText("", tone(row), row.namespace() + "/" + row.name()))
+            .append(style.wrapText("", severityTone(row), row.namespace() + "/" + row.name()))
             .append(style.wrapText("  ", row.message()));
       }
     }
     return table.renderToFit(style, List.of("LEADER")) + messages;
   }
 
-  private static Tone tone(Row row) {
+  private static Tone severityTone(Row row) {
     return switch (row.state()) {
       case UNAVAILABLE, STALLED -> Tone.BAD;
       case DEGRADED -> Tone.WARNING;

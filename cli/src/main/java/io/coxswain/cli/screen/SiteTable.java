@@ -24,10 +24,10 @@ final class SiteTable {
                   site.name(),
                   Objects.requireNonNullElse(site.role(), ""),
                   String.join(", ", site.members()),
-                  site.writesPerSecond() == null ? "?" : Units.number(site.writesPerSecond()),
+                  site.writesPerSecond() == null ? "?" : Units.formatNumber(site.writesPerSecond()),
                   site.expectedWriteMillis() == null
                       ? "-"
-                      : Units.millis(site.expectedWriteMillis())));
+                      : Units.formatMillis(site.expectedWriteMillis())));
       report.sites().forEach(to -> cells.add(roundTrip(site, to)));
       table.add(Tone.PLAIN, cells);
     }
@@ -36,7 +36,7 @@ final class SiteTable {
 
   private static String roundTrip(SiteSummary from, SiteSummary to) {
     return Optional.ofNullable(from.roundTripMillis().get(to.name()))
-        .map(Units::millis)
+        .map(Units::formatMillis)
         .orElse(from.equals(to) ? "·" : "?");
   }
 }

@@ -42,9 +42,9 @@ public final class StatusScreen {
   public static String renderStatus(ClusterReport report, Style style) {
     StatusScreen screen = new StatusScreen(report, style);
     if (!report.members().isEmpty()) {
-      screen.text.append('\n').append(MemberPicture.renderMembers(report, style));
+      screen.text.append('\n').append(MemberTree.renderMembers(report, style));
     }
-    screen.text.append(MemberPicture.renderRoundTrips(report, style));
+    screen.text.append(MemberTree.renderRoundTrips(report, style));
     Optional<SitesReport> sites = Optional.ofNullable(report.sites());
     screen.text.append(sites.map(all -> SiteTable.render(all, style)).orElse("")).append('\n');
     screen.appendIdentity();
@@ -213,7 +213,7 @@ public final class StatusScreen {
   }
 
   private void appendSpace(Space space) {
-    String used = Units.bytes((double) space.usedBytes());
+    String used = Units.formatBytes((double) space.usedBytes());
     long percent = space.quotaBytes() == 0 ? 0 : 100 * space.usedBytes() / space.quotaBytes();
     int filled = Math.clamp(percent * BAR / 100, 0, BAR);
     String share =
@@ -225,14 +225,14 @@ public final class StatusScreen {
                     "░".repeat(BAR - filled),
                     percent,
                     used,
-                    Units.bytes((double) space.quotaBytes()));
+                    Units.formatBytes((double) space.quotaBytes()));
     appendLine(
         "Space",
         space.alarms().isEmpty() && percent < FULL_PERCENT ? Tone.PLAIN : Tone.BAD,
         "%s; %s free on the fullest disk%s"
             .formatted(
                 share,
-                Units.bytes((double) space.diskFreeBytes()),
+                Units.formatBytes((double) space.diskFreeBytes()),
                 space.alarms().stream()
                     .map("; alarm %s"::formatted)
                     .collect(Collectors.joining())));

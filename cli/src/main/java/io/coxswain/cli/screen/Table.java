@@ -29,9 +29,9 @@ final class Table {
 
   /// Renders the table, and hides optional columns until it fits the terminal.
   ///
-  /// @param expendable the headings of the optional columns, least important first
-  String renderToFit(Style style, List<String> expendable) {
-    for (String heading : expendable) {
+  /// @param optionalColumns the headings of the optional columns, least important first
+  String renderToFit(Style style, List<String> optionalColumns) {
+    for (String heading : optionalColumns) {
       if (IntStream.range(0, headings().size())
                   .map(this::width)
                   .filter(width -> width > 0)

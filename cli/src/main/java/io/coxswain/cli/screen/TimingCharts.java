@@ -104,7 +104,7 @@ final class TimingCharts {
         group.stream()
             .mapToDouble(one -> maxMillis(one.points()))
             .reduce(TOP_MILLIS_MIN, Math::max);
-    appendHeading(title + ", from 0 to " + Units.millis(top), "");
+    appendHeading(title + ", from 0 to " + Units.formatMillis(top), "");
     group.forEach(series -> appendRow(label(series), series.points(), top));
   }
 
@@ -125,7 +125,7 @@ final class TimingCharts {
   }
 
   private static String formatMillis(double millis) {
-    return millis < 99_999 ? Units.millis(millis) : Units.number(millis / 1000) + " s";
+    return millis < 99_999 ? Units.formatMillis(millis) : Units.formatNumber(millis / 1000) + " s";
   }
 
   private String label(Series series) {

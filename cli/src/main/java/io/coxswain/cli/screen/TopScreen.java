@@ -26,7 +26,7 @@ public final class TopScreen {
                     sizeTable("LARGEST PREFIXES", report.largestPrefixes(), true, style),
                     sizeTable("LARGEST KEYS", report.largestKeys(), false, style),
                     report.keys(),
-                    Units.bytes((double) report.bytes()));
+                    Units.formatBytes((double) report.bytes()));
     return traffic
         + "\n"
         + sizes
@@ -44,11 +44,11 @@ public final class TopScreen {
           load.watchersBehind() == 0 ? Tone.PLAIN : Tone.WARNING,
           List.of(
               load.name(),
-              Units.number(load.reads()),
-              Units.number(load.writes()),
-              Units.number(load.otherCalls()),
-              Units.bytes(load.bytesIn()),
-              Units.bytes(load.bytesOut()),
+              Units.formatNumber(load.reads()),
+              Units.formatNumber(load.writes()),
+              Units.formatNumber(load.otherCalls()),
+              Units.formatBytes(load.bytesIn()),
+              Units.formatBytes(load.bytesOut()),
               load.watchers()
                   + (load.watchersBehind() == 0 ? "" : ", " + load.watchersBehind() + " behind")));
     }
@@ -63,7 +63,7 @@ public final class TopScreen {
           Tone.PLAIN,
           List.of(
               size.name(),
-              Units.bytes((double) size.bytes()),
+              Units.formatBytes((double) size.bytes()),
               showKeyCount ? String.valueOf(size.keys()) : ""));
     }
     return table.render(style);

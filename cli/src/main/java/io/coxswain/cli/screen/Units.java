@@ -9,16 +9,16 @@ import java.util.Locale;
 public final class Units {
   private Units() {}
 
-  static String number(double value) {
+  static String formatNumber(double value) {
     return String.format(Locale.ROOT, value == 0 || value >= 10 ? "%.0f" : "%.1f", value);
   }
 
-  static String millis(double value) {
+  static String formatMillis(double value) {
     boolean tiny = value > 0 && value < 0.095;
-    return (tiny ? String.format(Locale.ROOT, "%.2f", value) : number(value)) + " ms";
+    return (tiny ? String.format(Locale.ROOT, "%.2f", value) : formatNumber(value)) + " ms";
   }
 
-  public static String bytes(double value) {
+  public static String formatBytes(double value) {
     return ByteSize.format(Math.round(value)).replace(" bytes", "");
   }
 

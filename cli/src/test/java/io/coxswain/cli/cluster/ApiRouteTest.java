@@ -30,7 +30,7 @@ class ApiRouteTest {
       config.setHttpsProxy(proxy.url("http"));
       config.setNoProxy(new String[] {noProxy});
 
-      ApiRoute.apply(new io.fabric8.kubernetes.api.model.Cluster(), config);
+      ApiRoute.configureClient(new io.fabric8.kubernetes.api.model.Cluster(), config);
 
       assertThat(config.getHttpsProxy() != null).isEqualTo(proxied);
       assertThat(proxy.requests().contains("CONNECT " + server + " HTTP/1.1")).isEqualTo(proxied);

@@ -126,7 +126,8 @@ class LimitsCommandIT {
     Endpoint member = new Endpoint("127.0.0.1", first.clientPort());
     try (StoreAdmin operator = new GrpcStoreAdmin(MemberDeadlines.PORT_FORWARD);
         MockStoreCluster cluster = new MockStoreCluster(members)) {
-      assertThat(operator.change(member, new TenantChange.Put(tenant)).failureReason()).isEmpty();
+      assertThat(operator.applyChange(member, new TenantChange.Put(tenant)).failureReason())
+          .isEmpty();
       assertThat(operator.listTenants(member).response().orElseThrow()).containsExactly(tenant);
       assertThat(operator.describe(member).response().map(MemberReport::hasTenants)).contains(true);
 
@@ -135,7 +136,8 @@ class LimitsCommandIT {
       assertThat(plugin.run("limits", "--remove", tenant.name()).error()).contains("spec.auth");
       assertThat(plugin.run("limits", "--set=a", "--prefix=a/").error()).contains("spec.auth");
 
-      assertThat(operator.change(member, new TenantChange.Delete(tenant.name())).failureReason())
+      assertThat(
+              operator.applyChange(member, new TenantChange.Delete(tenant.name())).failureReason())
           .isEmpty();
       assertThat(operator.listTenants(member).response().orElseThrow()).isEmpty();
     }

@@ -65,7 +65,7 @@ class SickMembersTest {
             Optional.empty(),
             List.of(),
             Map.of(),
-            OlderMembers.detectStalls(unchanged, () -> Optional.of(unchanged))));
+            LegacyMemberHealth.detectStalls(unchanged, () -> Optional.of(unchanged))));
   }
 
   private void assertProblems(String... expected) {
@@ -166,7 +166,8 @@ class SickMembersTest {
     DescribeResponse first = members.getFirst().build();
     leader.setCommitIndex(10).getProgressBuilder(1).setMatchIndex(6);
 
-    assertThat(OlderMembers.detectStalls(first, () -> Optional.of(members.getFirst().build())))
+    assertThat(
+            LegacyMemberHealth.detectStalls(first, () -> Optional.of(members.getFirst().build())))
         .isEmpty();
   }
 

@@ -27,7 +27,7 @@ public final class ByteSize {
 
   /// Parses a quantity into bytes, rounded up and capped at [Long#MAX_VALUE].
   public static long parse(String size) {
-    return Quantities.amount(size)
+    return Quantities.parseAmount(size)
         .orElseThrow(() -> new IllegalArgumentException("invalid byte size: '" + size + "'"))
         .setScale(0, RoundingMode.CEILING)
         .min(MAX)

@@ -94,14 +94,14 @@ public final class Encryption {
   public static String peerUrl(ClusterView view, String pod) {
     // The first site uses in-cluster URLs until its `spec.site.peerURL` is verified to work.
     if (view.spec().joinsSites() || SiteOwner.name(view).isPresent()) {
-      return siteUrl(view, pod).orElseGet(() -> SiteUrls.desiredUrl(view, pod));
+      return listedPeerUrl(view, pod).orElseGet(() -> SiteUrls.desiredUrl(view, pod));
     }
     return Optional.ofNullable(view.membersByPod().get(pod))
         .flatMap(member ->
             member.peerUrls().stream()
                 .filter(url -> view.names().podOfPeerUrl(url).isPresent())
                 .findFirst())
-        .or(() -> siteUrl(view, pod))
+        .or(() -> listedPeerUrl(view, pod))
         .orElseGet(() ->
             view.names()
                 .peerUrl(
@@ -111,7 +111,7 @@ public final class Encryption {
                         : initialMembersUseTls(view)));
   }
 
-  private static Optional<String> siteUrl(ClusterView view, String pod) {
+  private static Optional<String> listedPeerUrl(ClusterView view, String pod) {
     return Sites.localMembers(view).stream()
         .filter(member -> member.name().equals(pod))
         .map(SitesStatus.Member::peerURL)

@@ -26,7 +26,7 @@ public final class FailedEntries {
   }
 
   /// The value of `restore.from.failedEntry`, in YAML.
-  public static String yaml(FailedEntry entry) {
+  public static String toYaml(FailedEntry entry) {
     return "{index: %d, term: %d}".formatted(entry.index(), entry.term());
   }
 }

@@ -103,7 +103,8 @@ public final class MemoryUpdate {
                 .findFirst());
   }
 
-  private static boolean isCaughtUp(long match, long last) {
-    return match >= CAUGHT_UP_SHARE * last && last - match <= CAUGHT_UP_ENTRIES_MAX;
+  private static boolean isCaughtUp(long matchIndex, long lastIndex) {
+    return matchIndex >= CAUGHT_UP_SHARE * lastIndex
+        && lastIndex - matchIndex <= CAUGHT_UP_ENTRIES_MAX;
   }
 }

@@ -10,7 +10,7 @@ public final class PodTrouble {
   private PodTrouble() {}
 
   /// A human-readable reason; empty if the pod's container is running.
-  public static Optional<String> of(ClusterView view, String pod) {
+  public static Optional<String> whyNotRunning(ClusterView view, String pod) {
     Optional<String> blocker = Optional.ofNullable(view.podBlockers().get(pod));
     if (blocker.isPresent()) {
       return blocker;
@@ -27,7 +27,7 @@ public final class PodTrouble {
     }
     String volume = view.names().volume(pod);
     boolean bound =
-        Optional.ofNullable(view.volumes().get(volume)).filter(VolumeView::bound).isPresent();
+        Optional.ofNullable(view.volumes().get(volume)).filter(VolumeView::isBound).isPresent();
     return Optional.of(
         bound
             ? "its container has not started; see kubectl describe pod %s -n %s"

@@ -26,10 +26,10 @@ public final class SiteBudget {
     return Health.of(view)
         .filter(_ ->
             Sites.hasOpenTurn(view)
-                || (opensBetweenTurns(view) && Sites.currentTurn(view).isEmpty()))
+                || (allowsEvictionBetweenTurns(view) && Sites.currentTurn(view).isEmpty()))
         .map(health ->
-            Math.max(minAvailableWhileOpen(view, health), ConnectedQuorum.minAvailable(view)))
-        .orElseGet(() -> minAvailableWhileClosed(view));
+            Math.max(minAvailableToKeepQuorum(view, health), ConnectedQuorum.minAvailable(view)))
+        .orElseGet(() -> minAvailableToBlockEvictions(view));
   }
 
   /// Whether the PDB that Kubernetes enforces already has the desired [#minAvailable].
@@ -41,25 +41,25 @@ public final class SiteBudget {
   /// zero replicas if a PDB with `minAvailable` covers it, which would keep the site from joining
   /// or leaving.
   public static boolean isOmitted(ClusterView view) {
-    return opensBetweenTurns(view)
+    return allowsEvictionBetweenTurns(view)
         && Sites.localMembers(view).isEmpty()
         && (view.confirmedLeader().isPresent() || view.pods().isEmpty());
   }
 
-  private static boolean opensBetweenTurns(ClusterView view) {
+  private static boolean allowsEvictionBetweenTurns(ClusterView view) {
     return view.site()
         .filter(site -> site.evictions() == SiteSpec.Evictions.WHILE_HEALTHY)
         .isPresent();
   }
 
-  private static int minAvailableWhileClosed(ClusterView view) {
+  private static int minAvailableToBlockEvictions(ClusterView view) {
     return Math.max(
         view.pods().size(), view.statefulSet().map(StatefulSetView::replicas).orElse(0));
   }
 
   /// Allows one voter of this site to be down, if the healthy voters of all sites form a quorum
   /// without it.
-  private static int minAvailableWhileOpen(ClusterView view, Health health) {
+  private static int minAvailableToKeepQuorum(ClusterView view, Health health) {
     Map<String, MemberReport.Listed> local = view.membersByPod();
     // A caught-up learner counts as a voter, because it is about to be promoted.
     Set<MemberId> voters = new HashSet<>(health.voters());

@@ -9,7 +9,7 @@ public final class SiteConflicts {
 
   /// A message if another StoreCluster has registered this site's name or has the same pod names.
   public static Optional<String> describeNameConflict(ClusterView view) {
-    String name = Sites.name(view);
+    String name = Sites.localSiteName(view);
     return view.sites()
         .record()
         .flatMap(record ->
@@ -34,7 +34,7 @@ public final class SiteConflicts {
   public static Optional<String> describeGivenUpSite(ClusterView view) {
     return view.sites()
         .record()
-        .flatMap(record -> record.site(Sites.name(view)))
+        .flatMap(record -> record.site(Sites.localSiteName(view)))
         .filter(site -> site.getGivenUp() && site.getUid().equals(view.uid()))
         .map(site ->
             "site %s was given up; delete this StoreCluster and its PVCs, and add the site again if you need it"

@@ -31,7 +31,9 @@ public final class SiteOwner {
   /// Whether this site is the owner. Also true for a cluster without sites, and for the first site
   /// before it has registered.
   public static boolean isThisSite(ClusterView view) {
-    return name(view).map(Sites.name(view)::equals).orElseGet(() -> !view.spec().joinsSites());
+    return name(view)
+        .map(Sites.localSiteName(view)::equals)
+        .orElseGet(() -> !view.spec().joinsSites());
   }
 
   /// Names the owner site, for messages in the other sites.

@@ -17,7 +17,7 @@ public final class Sites {
   private Sites() {}
 
   /// This site's name; empty text without `spec.site`.
-  public static String name(ClusterView view) {
+  public static String localSiteName(ClusterView view) {
     return view.site().map(SiteSpec::name).orElse("");
   }
 
@@ -31,7 +31,7 @@ public final class Sites {
   public static boolean isRegistered(ClusterView view) {
     return view.sites()
         .record()
-        .flatMap(record -> record.site(name(view)))
+        .flatMap(record -> record.site(localSiteName(view)))
         .filter(site -> site.getUid().equals(view.uid()))
         .isPresent();
   }
@@ -52,19 +52,23 @@ public final class Sites {
 
   private static SitesStatus.Member toStatusEntry(ClusterView view, MemberReport.Listed member) {
     Optional<String> pod = view.podOf(member);
-    String site = pod.isPresent() ? name(view) : member.site().getName();
+    String site = pod.isPresent() ? localSiteName(view) : member.site().getName();
     return new SitesStatus.Member(
-        pod.orElseGet(member::label), site.isEmpty() ? null : site, member.peerUrls().getFirst());
+        pod.orElseGet(member::nameOrId),
+        site.isEmpty() ? null : site,
+        member.peerUrls().getFirst());
   }
 
   public static List<SitesStatus.Member> localMembers(ClusterView view) {
-    return members(view).stream().filter(member -> name(view).equals(member.site())).toList();
+    return members(view).stream()
+        .filter(member -> localSiteName(view).equals(member.site()))
+        .toList();
   }
 
   /// The members that belong to another site, according to the site name that they have published.
   public static List<SitesStatus.Member> remoteMembers(ClusterView view) {
     return members(view).stream()
-        .filter(member -> member.site() != null && !name(view).equals(member.site()))
+        .filter(member -> member.site() != null && !localSiteName(view).equals(member.site()))
         .toList();
   }
 
@@ -99,7 +103,7 @@ public final class Sites {
     return !remoteMembers(view).isEmpty()
         || view.sites()
             .record()
-            .flatMap(record -> record.sitesOtherThan(name(view)).findAny())
+            .flatMap(record -> record.sitesOtherThan(localSiteName(view)).findAny())
             .isPresent();
   }
 
@@ -114,7 +118,8 @@ public final class Sites {
   /// Whether this site may stop a voter.
   public static boolean hasOpenTurn(ClusterView view) {
     return currentTurn(view)
-        .filter(turn -> turn.getSite().equals(name(view)) && turn.getState() == Turn.State.OPEN)
+        .filter(turn ->
+            turn.getSite().equals(localSiteName(view)) && turn.getState() == Turn.State.OPEN)
         .isPresent();
   }
 }

@@ -55,7 +55,7 @@ public final class WantedSpace {
   /// The quota in a member's flags, which applies from the member's start until the operator sets
   /// the exact quota. It is at least the quota for `spec.storage.size`, even if the volumes are
   /// still smaller, because the pod template stays in use after they have expanded.
-  public static long startQuotaBytes(ClusterView view) {
+  public static long startupQuotaBytes(ClusterView view) {
     return Math.max(quotaBytes(view), quotaBytes(view, volumeBytes(view)));
   }
 
@@ -95,7 +95,7 @@ public final class WantedSpace {
   private static List<VolumeView> volumes(ClusterView view) {
     List<String> wanted = view.names().pods(view.spec().wantedReplicas());
     return view.volumes().values().stream()
-        .filter(found -> view.owns(found) && found.bound())
+        .filter(found -> view.owns(found) && found.isBound())
         .filter(found -> wanted.contains(found.pod()) || view.pods().containsKey(found.pod()))
         .toList();
   }

@@ -22,7 +22,7 @@ public final class AuxiliaryAccess {
   /// client key. Without TLS it is the StoreCluster's UID, which is weak protection, but then any
   /// client can modify the store anyway.
   public static String token(ClusterView view) {
-    return view.access()
+    return view.storeAccess()
         .identity()
         .filter(_ -> usesTls(view))
         .map(identity -> Hashing.sha256().hashString(identity.key(), UTF_8).toString())

@@ -35,10 +35,10 @@ public record BackupRecords(
     if (spec == null || view.helpers().backups().isEmpty()) {
       return changes;
     }
-    AgentReport report = Backups.report(view).orElse(AgentReport.getDefaultInstance());
+    AgentReport report = Backups.agentReport(view).orElse(AgentReport.getDefaultInstance());
     report.getBackupsList().stream()
         .filter(snapshot -> snapshot.getRequest().isEmpty())
-        .forEach(snapshot -> changes.create.put(name(view, snapshot), snapshot.getId()));
+        .forEach(snapshot -> changes.create.put(backupName(view, snapshot), snapshot.getId()));
     for (BackupView backup : view.helpers().backups().get()) {
       changes.create.remove(backup.name());
       if (backup.cluster().equals(view.names())) {
@@ -53,7 +53,7 @@ public record BackupRecords(
   }
 
   /// The StoreBackup name for a scheduled snapshot, such as `config-20261225-040000`.
-  private static String name(ClusterView view, Manifest snapshot) {
+  private static String backupName(ClusterView view, Manifest snapshot) {
     return view.names().name() + "-" + snapshot.getId().replace('T', '-').replaceFirst("\\..*", "");
   }
 

@@ -16,7 +16,7 @@ public final class BackupSchedule {
   private BackupSchedule() {}
 
   /// Why the agent would exit on the spec's schedule; empty if it is valid or absent.
-  public static Optional<String> problem(ClusterView view) {
+  public static Optional<String> validationError(ClusterView view) {
     return Optional.ofNullable(view.spec().backup())
         .map(BackupSpec::schedule)
         .flatMap(cron ->

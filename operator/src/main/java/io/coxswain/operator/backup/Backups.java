@@ -48,18 +48,18 @@ public final class Backups {
 
   /// The agent pod that matches the current spec. While the spec is invalid, the previous agent
   /// keeps running and is returned instead.
-  public static Optional<AuxiliaryPodView> agent(ClusterView view) {
+  public static Optional<AuxiliaryPodView> agentPod(ClusterView view) {
     return view.helpers()
         .activePod(AuxiliaryPod.BACKUP)
         .filter(found ->
             !view.specProblems().isEmpty()
-                || view.specFields().anyPruned()
+                || view.specFields().hasPrunedFields()
                 || found.pod().template().revision().equals(configFingerprint(view)));
   }
 
   /// The agent's report, or empty if it does not respond.
-  public static Optional<AgentReport> report(ClusterView view) {
-    return agent(view).flatMap(found -> found.report(AgentReport.class));
+  public static Optional<AgentReport> agentReport(ClusterView view) {
+    return agentPod(view).flatMap(found -> found.report(AgentReport.class));
   }
 
   /// Computes `status.backup`. It is null only once the agent has been deleted, because a non-null
@@ -74,7 +74,7 @@ public final class Backups {
             .noneMatch(agent::equals)) {
       return null;
     }
-    return report(view)
+    return agentReport(view)
         .filter(AgentReport::getListed)
         .map(report -> {
           List<String> times =

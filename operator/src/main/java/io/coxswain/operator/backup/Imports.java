@@ -22,7 +22,7 @@ public final class Imports {
   }
 
   /// The importer's report, or empty if it does not respond.
-  public static Optional<ImportReport> report(ClusterView view) {
+  public static Optional<ImportReport> importerReport(ClusterView view) {
     return view.helpers()
         .activePod(AuxiliaryPod.IMPORT)
         .flatMap(found -> found.report(ImportReport.class));
@@ -30,7 +30,7 @@ public final class Imports {
 
   /// Whether the importer is replicating and reports no problems.
   public static boolean isHealthy(ClusterView view) {
-    return report(view)
+    return importerReport(view)
         .filter(report ->
             report.getPhase() == ImportReport.Phase.FOLLOWING && report.getProblemsCount() == 0)
         .isPresent();
@@ -44,7 +44,7 @@ public final class Imports {
           + " StoreTask with finishImport: {}";
     }
     return "the import is not ready: "
-        + report(view)
+        + importerReport(view)
             .map(report ->
                 report.getProblemsCount() > 0
                     ? String.join("; ", report.getProblemsList())
@@ -58,7 +58,7 @@ public final class Imports {
     if (!isImporting(view)) {
       return view.status().imported();
     }
-    ImportReport report = report(view).orElse(ImportReport.getDefaultInstance());
+    ImportReport report = importerReport(view).orElse(ImportReport.getDefaultInstance());
     if (report.getPhase() == ImportReport.Phase.FINISHED) {
       return new ImportStatus(ImportStatus.Phase.OPEN, null, report.getLastSwitch().getMessage());
     }

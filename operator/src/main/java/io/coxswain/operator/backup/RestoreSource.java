@@ -61,7 +61,7 @@ public sealed interface RestoreSource {
 
   /// The snapshot on the importer's volume.
   private static RestoreSource ofImport(ClusterView view) {
-    return Imports.report(view)
+    return Imports.importerReport(view)
             .filter(report -> report.getPhase() != ImportReport.Phase.STARTING)
             .isPresent()
         ? new Stored(

@@ -34,7 +34,7 @@ public final class RestoreTime {
   /// does not prove that the backups cover the time: only the restore pod can tell.
   public static Optional<String> checkNotBeforeOldestBackup(ClusterView view, RestoreSpec spec) {
     Optional<Instant> oldest =
-        Backups.report(view)
+        Backups.agentReport(view)
             .filter(report -> spec.from() == null && report.getListed())
             .flatMap(report -> report.getBackupsList().stream().findFirst())
             .map(Manifest::getTakenAt)

@@ -61,7 +61,7 @@ public final class Restores {
             && restoreInPhase(view, Phase.SUCCEEDED).isEmpty();
     return waits
         ? Optional.of(
-            id(
+            deriveRestoreId(
                 Arrays.asList(
                     view.uid(),
                     spec.startsAsStandby() ? spec.standby() : spec.restore(),
@@ -72,7 +72,7 @@ public final class Restores {
   }
 
   /// Derives the ID of a restore from its StoreTask or spec.
-  public static String id(Object cause) {
+  public static String deriveRestoreId(Object cause) {
     return Fingerprint.of(cause).substring(0, ID_LETTERS);
   }
 
@@ -114,7 +114,7 @@ public final class Restores {
   }
 
   /// The progress of a restore pod, or the reason why it is not running.
-  public static String progress(AuxiliaryPodView pod) {
+  public static String describeProgress(AuxiliaryPodView pod) {
     return pod.pod().name()
         + ": "
         + pod.report(AgentReport.class)

@@ -37,14 +37,14 @@ public final class Staging {
   }
 
   /// Whether the first member's PVC is bound and not terminating.
-  public static boolean hasVolume(ClusterView view) {
+  public static boolean firstMemberHasVolume(ClusterView view) {
     return Restores.firstMemberVolume(view)
-        .filter(volume -> volume.bound() && !volume.deleting())
+        .filter(volume -> volume.isBound() && !volume.isDeleting())
         .isPresent();
   }
 
   /// The pod of the restore with this ID, unless it is missing or terminating.
-  public static Optional<AuxiliaryPodView> pod(ClusterView view, String id) {
+  public static Optional<AuxiliaryPodView> restorePod(ClusterView view, String id) {
     return view.helpers()
         .podsOfKind(AuxiliaryPod.RESTORE)
         .filter(found -> found.pod().name().equals(Restores.podName(view, id)))
@@ -96,7 +96,7 @@ public final class Staging {
     }
     return firstMember(view)
         .flatMap(member ->
-            Backups.agent(view)
+            Backups.agentPod(view)
                 .filter(agent -> agent.report().isPresent())
                 .filter(agent -> !agent.pod().node().equals(member.node())))
         .flatMap(agent -> agent.pod().address());

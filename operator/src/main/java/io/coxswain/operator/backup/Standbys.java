@@ -40,7 +40,7 @@ public final class Standbys {
   }
 
   /// The replicator's report, or empty if it does not respond.
-  public static Optional<ReplicatorReport> report(ClusterView view) {
+  public static Optional<ReplicatorReport> replicatorReport(ClusterView view) {
     return view.helpers()
         .activePod(AuxiliaryPod.REPLICATOR)
         .flatMap(found -> found.report(ReplicatorReport.class));
@@ -59,7 +59,7 @@ public final class Standbys {
 
   /// Whether the replicator is new enough to check the other cluster of the primary-standby pair.
   /// The replicator of release 0.3 does not run that check.
-  public static boolean checksRemote(ClusterView view) {
+  public static boolean supportsRemoteCheck(ClusterView view) {
     boolean older =
         Optional.ofNullable(view.status().version())
                 .map(WantedVersion::imageVersion)
@@ -69,7 +69,7 @@ public final class Standbys {
             || FeatureLevels.supportedLevel(view)
                 .filter(level -> level < CHECKED_LEVEL)
                 .isPresent();
-    return !older || report(view).filter(ReplicatorReport::hasTakeover).isPresent();
+    return !older || replicatorReport(view).filter(ReplicatorReport::hasTakeover).isPresent();
   }
 
   /// Whether the other cluster of the primary-standby pair, if there is one, is known to support a
@@ -79,6 +79,8 @@ public final class Standbys {
     return view.spec().standby() == null
         || level < CHECKED_LEVEL
         || FeatureLevels.activeLevel(view).equals(Optional.of(1))
-        || report(view).filter(report -> report.getRemoteSupportedLevel() >= level).isPresent();
+        || replicatorReport(view)
+            .filter(report -> report.getRemoteSupportedLevel() >= level)
+            .isPresent();
   }
 }

@@ -5,10 +5,10 @@ import io.coxswain.crd.v1alpha1.SitesStatus;
 import io.coxswain.crd.v1alpha1.TlsSpec;
 import io.coxswain.operator.assess.Sites;
 import io.coxswain.operator.storeclient.Endpoint;
+import io.coxswain.operator.view.CertificatePlane;
 import io.coxswain.operator.view.ClientAddresses;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
-import io.coxswain.operator.view.Plane;
 import io.coxswain.operator.view.SiteUrls;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,14 +25,14 @@ import java.util.stream.Stream;
 public record CertificateProfile(List<String> hosts, List<String> required, Set<Usage> usages) {
 
   /// Derives the profile from the current spec.
-  public static CertificateProfile of(ClusterView view, Plane plane) {
+  public static CertificateProfile of(ClusterView view, CertificatePlane plane) {
     ClusterNames names = view.names();
     // Each member's DNS name is a subdomain of the peer Service's name.
     List<String> members =
         serviceNames(names, names.peerService())
             .flatMap(host -> Stream.of(host, "*." + host))
             .toList();
-    if (plane == Plane.PEER) {
+    if (plane == CertificatePlane.PEER) {
       return new CertificateProfile(
           withSiteHosts(view, members, SiteUrls.PODS_MAX),
           withSiteHosts(

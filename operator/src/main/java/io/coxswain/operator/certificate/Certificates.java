@@ -11,11 +11,11 @@ import io.coxswain.operator.assess.Encryption;
 import io.coxswain.operator.assess.SiteOwner;
 import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.user.Logins;
+import io.coxswain.operator.view.CertificatePlane;
 import io.coxswain.operator.view.ClientAddresses;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.ObjectView;
-import io.coxswain.operator.view.Plane;
 import io.coxswain.operator.view.SecretView;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -74,8 +74,8 @@ public final class Certificates {
 
   /// The desired Secrets by name. The map is empty if the cluster has no TLS, or if a required
   /// Secret is unreadable or not owned by the cluster.
-  public static SortedMap<String, SecretView> desired(ClusterView view) {
-    if (!areNeeded(view) || isBlocked(view)) {
+  public static SortedMap<String, SecretView> desiredSecrets(ClusterView view) {
+    if (!areNeeded(view) || hasUnreadableOrForeignSecret(view)) {
       return new TreeMap<>();
     }
     return new Certificates(view).secrets();
@@ -90,7 +90,7 @@ public final class Certificates {
 
   /// Whether a required Secret is unreadable or not owned by the cluster, which makes the others
   /// useless. A user's Secret does not count, because it affects only that user.
-  private static boolean isBlocked(ClusterView view) {
+  private static boolean hasUnreadableOrForeignSecret(ClusterView view) {
     return view.unreadable().keySet().stream().anyMatch(key -> isRequiredSecret(view, key))
         || view.objects().stream()
             .filter(object -> isRequiredSecret(view, object.key()))
@@ -111,12 +111,12 @@ public final class Certificates {
             .allMatch(
                 entry -> existingSecret(entry.getKey()).equals(Optional.of(entry.getValue())));
     if (stored) {
-      memberCertificate(Plane.PEER)
+      memberCertificate(CertificatePlane.PEER)
           .ifPresent(peer ->
               desired.put(
                   names.peerSecret(),
                   assembleSecret(peer.presented(), peer.issuers(), peer.entries())));
-      memberCertificate(Plane.SERVER)
+      memberCertificate(CertificatePlane.SERVER)
           .ifPresent(server -> {
             desired.put(
                 names.serverSecret(),
@@ -146,7 +146,7 @@ public final class Certificates {
 
   /// The members' server or peer certificate. Empty if the configured source has never provided a
   /// usable one.
-  private Optional<MemberCertificate> memberCertificate(Plane plane) {
+  private Optional<MemberCertificate> memberCertificate(CertificatePlane plane) {
     String secret = plane.mountedSecret(view.names());
     if (plane.source(view.spec()).isPresent()) {
       return advanceRollover(plane, ProvidedCertificates.usableSecret(view, plane));
@@ -158,7 +158,7 @@ public final class Certificates {
     boolean returning =
         existingSecret(secret)
             .flatMap(Rollover::fromSecret)
-            .filter(found -> !memberCa.trusted().containsAll(found.trusted()))
+            .filter(found -> !memberCa.trusted().containsAll(found.trustedCas()))
             .isPresent();
     return returning
         ? advanceRollover(plane, Optional.of(assembleSecret(own, memberCa.bundle(), Map.of())))
@@ -166,10 +166,11 @@ public final class Certificates {
   }
 
   /// @param wanted the certificate to move to, or empty to keep the current one
-  private Optional<MemberCertificate> advanceRollover(Plane plane, Optional<SecretView> wanted) {
+  private Optional<MemberCertificate> advanceRollover(
+      CertificatePlane plane, Optional<SecretView> wanted) {
     ClusterNames names = view.names();
     List<X509Certificate> published =
-        casTrustedBy(plane == Plane.SERVER ? names.clientSecret() : names.peerSecret());
+        casTrustedBy(plane == CertificatePlane.SERVER ? names.clientSecret() : names.peerSecret());
     return existingSecret(plane.mountedSecret(names))
         .filter(existing -> existing.keyedCertificate().isPresent())
         .map(existing ->
@@ -181,7 +182,8 @@ public final class Certificates {
                 .orElse(state))
         .or(() -> wanted.map(first -> Rollover.withoutRotation(first, first.trustedCas())))
         .map(state ->
-            new MemberCertificate(state.presented(), Chains.pem(state.trusted()), state.entries()));
+            new MemberCertificate(
+                state.presented(), Chains.toPem(state.trustedCas()), state.toSecretEntries()));
   }
 
   private List<X509Certificate> casTrustedBy(String secret) {
@@ -198,7 +200,7 @@ public final class Certificates {
                 casTrustedBy(names.serverSecret()).stream()
                     .filter(one -> !ManagedCa.hasName(names.clientCaSecret(), one))
                     .toList());
-    return clientCa.bundle() + Chains.pem(more);
+    return clientCa.bundle() + Chains.toPem(more);
   }
 
   /// @param issuers the CAs of the members' server certificate, as PEM
@@ -257,11 +259,11 @@ public final class Certificates {
   }
 
   private static SecretView assembleSecret(
-      SecretView presented, String trusted, Map<String, String> more) {
+      SecretView presented, String trusted, Map<String, String> extraEntries) {
     SecretView complete =
         new SecretView(
                 presented.entry(SecretView.CERTIFICATE), presented.entry(SecretView.KEY), trusted)
-            .with(more);
+            .with(extraEntries);
     // Reuse the existing instance if nothing changed, so that it is not parsed again.
     return presented.equals(complete) ? presented : complete;
   }
@@ -283,7 +285,7 @@ public final class Certificates {
   /// The earliest time at which the members switch to a certificate that is waiting for its CA's
   /// trust delay, or empty if none is waiting.
   public static Optional<Instant> nextRollover(ClusterView view) {
-    return Stream.of(Plane.values())
+    return Stream.of(CertificatePlane.values())
         .flatMap(plane -> Stream.ofNullable(view.secrets().get(plane.mountedSecret(view.names()))))
         .flatMap(secret ->
             Rollover.fromSecret(secret)
@@ -293,7 +295,7 @@ public final class Certificates {
   }
 
   /// Whether a certificate that cert-manager or the user must renew is about to expire.
-  public static boolean renewalIsOverdue(ClusterView view, Plane plane) {
+  public static boolean renewalIsOverdue(ClusterView view, CertificatePlane plane) {
     return plane
         .source(view.spec())
         .map(_ -> view.secrets().get(plane.mountedSecret(view.names())))
@@ -307,7 +309,7 @@ public final class Certificates {
   public static List<String> missingSecrets(ClusterView view) {
     return areNeeded(view)
         ? view.names().secrets().stream()
-            .filter(name -> !view.secrets().containsKey(name) || isForeign(view, name))
+            .filter(name -> !view.secrets().containsKey(name) || isForeignSecret(view, name))
             .toList()
         : List.of();
   }
@@ -320,7 +322,7 @@ public final class Certificates {
         .min(Comparator.naturalOrder());
   }
 
-  private static boolean isForeign(ClusterView view, String secret) {
+  private static boolean isForeignSecret(ClusterView view, String secret) {
     ObjectView.Key key = new ObjectView.Key("Secret", secret);
     return view.objects().stream()
         .anyMatch(object -> object.key().equals(key) && view.isForeign(object));
@@ -331,7 +333,7 @@ public final class Certificates {
   public static Optional<Instant> overdueExpiry(ClusterView view) {
     boolean paused = view.spec().changesStopped();
     return view.secrets().entrySet().stream()
-        .filter(secret -> !isForeign(view, secret.getKey()))
+        .filter(secret -> !isForeignSecret(view, secret.getKey()))
         .flatMap(secret -> secret.getValue().keyedCertificate().stream())
         .map(KeyedCertificate::certificate)
         .filter(certificate ->

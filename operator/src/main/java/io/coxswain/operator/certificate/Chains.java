@@ -54,7 +54,7 @@ final class Chains {
     return Stream.concat(first.stream(), second.stream()).distinct().toList();
   }
 
-  static String pem(List<X509Certificate> certificates) {
+  static String toPem(List<X509Certificate> certificates) {
     return certificates.stream().map(Pem::write).collect(Collectors.joining());
   }
 }

@@ -62,7 +62,7 @@ record ManagedCa(KeyedCertificate signer, List<X509Certificate> trusted, SecretV
         own.filter(present -> present.keyedCertificate().equals(Optional.of(signer)))
             .filter(present -> present.trustedCas().equals(trusted))
             .orElseGet(() ->
-                new SecretView(signer.certificatePem(), signer.keyPem(), Chains.pem(trusted)));
+                new SecretView(signer.certificatePem(), signer.keyPem(), Chains.toPem(trusted)));
     return new ManagedCa(signer, trusted, content);
   }
 

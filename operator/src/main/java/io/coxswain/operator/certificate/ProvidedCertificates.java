@@ -4,10 +4,10 @@ import io.coxswain.certificates.CertificateTemplate.Usage;
 import io.coxswain.certificates.HostNames;
 import io.coxswain.certificates.KeyedCertificate;
 import io.coxswain.crd.v1alpha1.TlsSpec;
+import io.coxswain.operator.view.CertificatePlane;
 import io.coxswain.operator.view.CertificateSources;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.ObjectView;
-import io.coxswain.operator.view.Plane;
 import io.coxswain.operator.view.SecretView;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -31,14 +31,17 @@ public final class ProvidedCertificates {
 
   /// The first problem of any source, or empty if there is none. Problems that the user must fix
   /// take precedence over pending ones.
-  public static Optional<Problem> problem(ClusterView view) {
-    return Stream.of(problem(view, Plane.SERVER), problem(view, Plane.PEER), clientCaProblem(view))
+  public static Optional<Problem> findProblem(ClusterView view) {
+    return Stream.of(
+            findProblem(view, CertificatePlane.SERVER),
+            findProblem(view, CertificatePlane.PEER),
+            clientCaProblem(view))
         .flatMap(Optional::stream)
         .min(Comparator.comparing(Problem::pending));
   }
 
-  private static Optional<Problem> problem(ClusterView view, Plane plane) {
-    String field = "spec.tls." + plane.field();
+  private static Optional<Problem> findProblem(ClusterView view, CertificatePlane plane) {
+    String field = "spec.tls." + plane.specFieldName();
     return plane
         .sourceSecret(view.names(), view.spec())
         .flatMap(name ->
@@ -58,10 +61,10 @@ public final class ProvidedCertificates {
 
   /// The Secret that provides the server or peer certificate; empty if none is configured or it is
   /// unusable.
-  static Optional<SecretView> usableSecret(ClusterView view, Plane plane) {
+  static Optional<SecretView> usableSecret(ClusterView view, CertificatePlane plane) {
     return plane
         .sourceSecret(view.names(), view.spec())
-        .filter(_ -> problem(view, plane).isEmpty())
+        .filter(_ -> findProblem(view, plane).isEmpty())
         .map(view.sources().secrets()::get);
   }
 

@@ -52,17 +52,17 @@ record Rollover(
   }
 
   /// The state as entries of the Secret.
-  Map<String, String> entries() {
+  Map<String, String> toSecretEntries() {
     Map<String, String> entries =
-        new HashMap<>(Map.of(ESTABLISHED, Chains.pem(established), SINCE, since.toString()));
+        new HashMap<>(Map.of(ESTABLISHED, Chains.toPem(established), SINCE, since.toString()));
     if (!announced.isEmpty()) {
-      entries.put(ANNOUNCED, Chains.pem(announced));
+      entries.put(ANNOUNCED, Chains.toPem(announced));
     }
     return entries;
   }
 
   /// The CAs that verifiers of the certificate must trust.
-  List<X509Certificate> trusted() {
+  List<X509Certificate> trustedCas() {
     return Chains.union(established, announced);
   }
 
@@ -78,7 +78,9 @@ record Rollover(
       return new Rollover(presented, established, unknown, now);
     }
     boolean waited = !now.isBefore(since.plus(delay));
-    if (!unknown.isEmpty() && published.containsAll(unknown) && (waited || isUrgent(now))) {
+    if (!unknown.isEmpty()
+        && published.containsAll(unknown)
+        && (waited || mustSwitchImmediately(now))) {
       return new Rollover(wanted, Chains.union(established, unknown), List.of(), now);
     }
     if (presented.keyedCertificate().equals(wanted.keyedCertificate())) {
@@ -105,7 +107,7 @@ record Rollover(
         : Optional.of(Collections.min(List.of(since.plus(delay), renewalDeadline())));
   }
 
-  private boolean isUrgent(Instant now) {
+  private boolean mustSwitchImmediately(Instant now) {
     return !now.isBefore(renewalDeadline()) || !Chains.isTrusted(presented, established, now);
   }
 

@@ -44,7 +44,7 @@ final class SigningBundle {
             .orElse(clientCa.signer());
     return withBundle(
         content,
-        Chains.pem(List.of(signer.certificate())) + client.get().entry(SecretView.TRUSTED),
+        Chains.toPem(List.of(signer.certificate())) + client.get().entry(SecretView.TRUSTED),
         signer.keyPem());
   }
 

@@ -65,7 +65,7 @@ public final class SiteTrust {
   private static String combinedBundle(ClusterView view, String name, SecretView content) {
     List<String> bundles =
         view.sites().record().stream()
-            .flatMap(record -> record.sitesOtherThan(Sites.name(view)))
+            .flatMap(record -> record.sitesOtherThan(Sites.localSiteName(view)))
             .map(site -> remoteBundle(view.names(), name, site))
             .toList();
     // Skip parsing if the bundle's text is unchanged. Parsing certificates is the largest cost of a
@@ -85,7 +85,7 @@ public final class SiteTrust {
         Sites.confirmedRecord(view).isPresent()
             ? published
             : Chains.union(existingRemoteCas(view, name), published);
-    return Chains.pem(Chains.union(content.trustedCas(), others));
+    return Chains.toPem(Chains.union(content.trustedCas(), others));
   }
 
   /// The other site's CAs that this Secret must trust: peer CAs for the peer Secret, client CAs for

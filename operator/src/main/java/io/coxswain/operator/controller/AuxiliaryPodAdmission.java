@@ -29,9 +29,10 @@ final class AuxiliaryPodAdmission {
     this.client = client;
   }
 
-  Deployment adapt(Deployment wanted) {
+  Deployment adaptToPolicies(Deployment wanted) {
     PodTemplateSpec template =
-        adapt(wanted.getMetadata(), wanted.getSpec().getTemplate(), () -> hasEmptyDir(wanted));
+        adaptToPolicies(
+            wanted.getMetadata(), wanted.getSpec().getTemplate(), () -> hasEmptyDir(wanted));
     PodTemplateSpec sized =
         EphemeralStorage.candidateTemplates(wanted, template).stream()
             .filter(candidate -> isAdmitted(wanted, candidate))
@@ -47,19 +48,19 @@ final class AuxiliaryPodAdmission {
   /// storage as the current template.
   private boolean isAdmitted(Deployment wanted, PodTemplateSpec candidate) {
     try {
-      client.resource(pod(wanted.getMetadata(), candidate)).dryRun().create();
+      client.resource(buildPod(wanted.getMetadata(), candidate)).dryRun().create();
       return true;
     } catch (KubernetesClientException failure) {
       return !PodAdmission.isDefiniteRejection(failure)
           && currentTemplate(wanted)
-              .map(EphemeralStorage::amounts)
-              .equals(Optional.of(EphemeralStorage.amounts(candidate)));
+              .map(EphemeralStorage::requestAndLimit)
+              .equals(Optional.of(EphemeralStorage.requestAndLimit(candidate)));
     }
   }
 
-  Pod adapt(Pod wanted) {
+  Pod adaptToPolicies(Pod wanted) {
     PodTemplateSpec template =
-        adapt(
+        adaptToPolicies(
             wanted.getMetadata(),
             new PodTemplateSpec(wanted.getMetadata(), wanted.getSpec()),
             // If the dry runs are inconclusive, use a read-only root, which every policy accepts.
@@ -69,7 +70,7 @@ final class AuxiliaryPodAdmission {
 
   /// @param readOnlyIfInconclusive the fallback if the dry runs are inconclusive, for example under an
   ///     exhausted quota
-  private PodTemplateSpec adapt(
+  private PodTemplateSpec adaptToPolicies(
       ObjectMeta object, PodTemplateSpec wanted, BooleanSupplier readOnlyIfInconclusive) {
     if (!ScratchVolumes.usesWritableLayer(wanted.getSpec())) {
       return wanted;
@@ -95,7 +96,7 @@ final class AuxiliaryPodAdmission {
         .map(DeploymentSpec::getTemplate);
   }
 
-  private static Pod pod(ObjectMeta object, PodTemplateSpec template) {
+  private static Pod buildPod(ObjectMeta object, PodTemplateSpec template) {
     return new PodBuilder()
         .withNewMetadata()
         .withNamespace(object.getNamespace())
@@ -108,7 +109,7 @@ final class AuxiliaryPodAdmission {
   }
 
   private Verdict dryRun(ObjectMeta object, PodTemplateSpec template) {
-    Pod pod = pod(object, template);
+    Pod pod = buildPod(object, template);
     try {
       Pod admitted = client.resource(pod).dryRun().create();
       // A mutating policy may make the root file system read-only instead of rejecting the pod.

@@ -33,11 +33,11 @@ final class BackupMirror {
   boolean update(ClusterView view) {
     if (view.spec().backup() == null
         || !view.specProblems().isEmpty()
-        || view.specFields().anyPruned()) {
+        || view.specFields().hasPrunedFields()) {
       return false;
     }
-    BackupRecords changes = BackupRecords.of(view, BackupReadyCheck.problem(view));
-    Backups.agent(view)
+    BackupRecords changes = BackupRecords.of(view, BackupReadyCheck.describeProblem(view));
+    Backups.agentPod(view)
         .filter(agent -> agent.report().isPresent())
         .flatMap(agent -> agent.pod().address())
         .ifPresent(address ->

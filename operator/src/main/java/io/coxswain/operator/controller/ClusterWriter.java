@@ -78,7 +78,7 @@ public interface ClusterWriter {
   void writeStatus(BackupView backup, StoreBackupStatus status);
 
   /// Sends a request to an auxiliary pod, and returns whether it responded.
-  boolean sendAuxiliaryRequest(ClusterView view, String address, String name);
+  boolean sendAuxiliaryRequest(ClusterView view, String address, String requestName);
 
   /// Tells the replicator whether the spec differs from the primary's users and limits. A failure is
   /// ignored, because the next reconcile tries again.

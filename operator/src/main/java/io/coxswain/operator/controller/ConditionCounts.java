@@ -43,7 +43,7 @@ final class ConditionCounts {
 
   private static long count(Stream<UntypedStoreCluster> clusters, String type, String status) {
     return clusters
-        .filter(cluster -> !hibernates(cluster) && status(cluster, type).equals(status))
+        .filter(cluster -> !hibernates(cluster) && conditionStatus(cluster, type).equals(status))
         .filter(cluster -> !type.equals(BACKUP) || wantsBackups(cluster))
         .filter(cluster ->
             !(type.equals(REPLICATION) || type.equals(TAKEOVER))
@@ -75,7 +75,7 @@ final class ConditionCounts {
     return spec != null && spec.path("replicas").asInt(1) == 0;
   }
 
-  private static String status(UntypedStoreCluster cluster, String type) {
+  private static String conditionStatus(UntypedStoreCluster cluster, String type) {
     JsonNode status = cluster.getStatus();
     if (status != null) {
       for (JsonNode condition : status.path("conditions")) {

@@ -25,7 +25,7 @@ public final class DryRun {
 
   /// @param cluster the current StoreCluster, or the result of a server-side dry run
   /// @param route maps a pod's endpoint to one that the caller can reach
-  public static List<Forecast.Stage> of(
+  public static List<Forecast.Stage> forecast(
       UntypedStoreCluster cluster,
       KubernetesClient client,
       UnaryOperator<Endpoint> route,
@@ -44,7 +44,7 @@ public final class DryRun {
               Clock.systemUTC(),
               () -> 0,
               Platform.UPSTREAM);
-      return Forecast.of(observer.observeAsIf(cluster), settings);
+      return Forecast.of(observer.observeAsIfApplied(cluster), settings);
     }
   }
 }

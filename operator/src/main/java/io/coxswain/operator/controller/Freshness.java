@@ -61,12 +61,12 @@ final class Freshness {
         && view.helpers().pods().stream().allMatch(helper -> helper.report().isPresent())
         && (view.spec().backup() == null
             || Backups.suspensionReason(view).isPresent()
-            || Backups.report(view).isPresent());
+            || Backups.agentReport(view).isPresent());
   }
 
   private static boolean isSettled(VolumeView volume) {
-    return volume.bound()
-        && !volume.deleting()
+    return volume.isBound()
+        && !volume.isDeleting()
         && volume.capacityBytes() >= volume.requestedBytes();
   }
 

@@ -13,7 +13,7 @@ import io.coxswain.operator.resource.DesiredObjects;
 import io.coxswain.operator.resource.Ownership;
 import io.coxswain.operator.resource.ServiceAccounts;
 import io.coxswain.operator.resource.VolumeMark;
-import io.coxswain.operator.schema.DefinitionCheck;
+import io.coxswain.operator.schema.CrdCheck;
 import io.coxswain.operator.schema.UntypedStoreBackup;
 import io.coxswain.operator.schema.UntypedStoreCluster;
 import io.coxswain.operator.schema.UntypedStoreTask;
@@ -156,7 +156,7 @@ final class KubernetesWriter implements ClusterWriter {
     PatchContext how = ConfigMaps.isAdoptionPatch(object) ? ADOPT : APPLY;
     HasMetadata merged =
         object instanceof Deployment auxiliary
-            ? admission.adapt(auxiliary)
+            ? admission.adaptToPolicies(auxiliary)
             : ServiceAccounts.mergeWithExisting(
                 object, account -> Optional.ofNullable(client.resource(account).get()));
     return client.resource(merged).patch(how).getMetadata().getResourceVersion();
@@ -174,7 +174,9 @@ final class KubernetesWriter implements ClusterWriter {
 
   @Override
   public void createObject(HasMetadata object) {
-    client.resource(object instanceof Pod auxiliary ? admission.adapt(auxiliary) : object).create();
+    client
+        .resource(object instanceof Pod auxiliary ? admission.adaptToPolicies(auxiliary) : object)
+        .create();
   }
 
   @Override
@@ -190,7 +192,11 @@ final class KubernetesWriter implements ClusterWriter {
   public void resize(ClusterNames names, StatefulSetView present, int replicas) {
     var _ =
         patchStatefulSet(
-            names, present.uid(), resourceVersionTest(present), "/spec/replicas", "" + replicas);
+            names,
+            present.uid(),
+            resourceVersionPrecondition(present),
+            "/spec/replicas",
+            "" + replicas);
   }
 
   @Override
@@ -200,12 +206,12 @@ final class KubernetesWriter implements ClusterWriter {
         patchStatefulSet(
             names,
             present.uid(),
-            resourceVersionTest(present),
+            resourceVersionPrecondition(present),
             "/spec/template",
             client.getKubernetesSerialization().asJson(template)));
   }
 
-  private static String resourceVersionTest(StatefulSetView set) {
+  private static String resourceVersionPrecondition(StatefulSetView set) {
     return "{\"op\":\"test\",\"path\":\"/metadata/resourceVersion\",\"value\":\"%s\"}"
         .formatted(set.resourceVersion());
   }
@@ -234,7 +240,7 @@ final class KubernetesWriter implements ClusterWriter {
         Optional.ofNullable(written.getSpec())
             .flatMap(spec -> Optional.ofNullable(spec.getTemplate().getMetadata()))
             .map(metadata -> metadata.getAnnotations().get(ClusterNames.CONTAINER_ANNOTATION));
-    Optional<String> present = ContainerFingerprint.current(written);
+    Optional<String> present = ContainerFingerprint.ofStatefulSet(written);
     if (given.isPresent() && present.isPresent() && !given.equals(present)) {
       ObjectMeta metadata = written.getMetadata();
       patchStatefulSet(
@@ -327,7 +333,7 @@ final class KubernetesWriter implements ClusterWriter {
                 .anyMatch(uid ->
                     uid.equals(view.uid())
                         || view.volumes().values().stream()
-                            .anyMatch(volume -> view.owns(volume) && volume.belongedTo(uid)));
+                            .anyMatch(volume -> view.owns(volume) && volume.wasEverOwnedBy(uid)));
     if (ours) {
       client.raw(
           "/api/v1/namespaces/%s/secrets/%s".formatted(view.names().namespace(), name),
@@ -357,7 +363,7 @@ final class KubernetesWriter implements ClusterWriter {
       }
       LOG.atWarn()
           .addKeyValue("reason", ApiErrors.describe(refused))
-          .addKeyValue("remedy", DefinitionCheck.REMEDY)
+          .addKeyValue("remedy", CrdCheck.REMEDY)
           .log("the StoreCluster CRD is older than the operator");
       return applyStatus(view, unknownFields.withoutUnknownFields(json));
     }
@@ -422,7 +428,7 @@ final class KubernetesWriter implements ClusterWriter {
 
   @Override
   public boolean sendAuxiliaryRequest(ClusterView view, String address, String name) {
-    return AuxiliaryClient.request(address, AuxiliaryAccess.token(view), name);
+    return AuxiliaryClient.requestOperation(address, AuxiliaryAccess.token(view), name);
   }
 
   @Override

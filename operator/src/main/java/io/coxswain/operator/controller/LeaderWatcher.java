@@ -77,12 +77,12 @@ final class LeaderWatcher {
 
   /// Sets the members to watch for a cluster.
   void watch(ClusterView view) {
-    StoreAccess access = view.access();
+    StoreAccess access = view.storeAccess();
     clusters
         .computeIfAbsent(view.names(), ClusterLeaderWatches::new)
         .update(
             view.pods().values().stream()
-                .flatMap(pod -> access.endpoint(pod).stream())
+                .flatMap(pod -> access.clientEndpoint(pod).stream())
                 .collect(Collectors.toSet()),
             view.leader()
                 .map(found ->
@@ -117,9 +117,9 @@ final class LeaderWatcher {
     }
 
     /// @param endpoints the members' current endpoints
-    /// @param lead the leader and term that the last reconcile observed
-    synchronized void update(Set<Endpoint> endpoints, Optional<LeaderAndTerm> lead) {
-      reconciledLeader = lead;
+    /// @param leaderAndTerm the leader and term that the last reconcile observed
+    synchronized void update(Set<Endpoint> endpoints, Optional<LeaderAndTerm> leaderAndTerm) {
+      reconciledLeader = leaderAndTerm;
       watchedMillis = upMillis.getAsLong();
       watches
           .entrySet()
@@ -162,14 +162,14 @@ final class LeaderWatcher {
       stop.run();
     }
 
-    private void onLeader(LeaderAndTerm lead) {
-      if (updateLeader(lead)) {
+    private void onLeader(LeaderAndTerm leaderAndTerm) {
+      if (updateLeader(leaderAndTerm)) {
         listener.triggerReconcile(cluster.names);
       }
     }
 
-    private synchronized boolean updateLeader(LeaderAndTerm lead) {
-      Optional<LeaderAndTerm> now = Optional.of(lead);
+    private synchronized boolean updateLeader(LeaderAndTerm leaderAndTerm) {
+      Optional<LeaderAndTerm> now = Optional.of(leaderAndTerm);
       boolean changed =
           wasLost || (!now.equals(lastReported) && !now.equals(cluster.reconciledLeader));
       wasLost = false;

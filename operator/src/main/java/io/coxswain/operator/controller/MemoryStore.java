@@ -19,7 +19,7 @@ final class MemoryStore {
   /// The UID keeps a recreated cluster from inheriting its predecessor's memory.
   private record Entry(String uid, ClusterMemory memory) {}
 
-  ClusterMemory of(ClusterNames names, String uid) {
+  ClusterMemory memoryOf(ClusterNames names, String uid) {
     return Optional.ofNullable(byCluster.get(names))
         .filter(entry -> entry.uid().equals(uid))
         .map(Entry::memory)
@@ -38,7 +38,7 @@ final class MemoryStore {
       ClusterView view, Map<ObjectView.Key, String> applied, Decision decision, Outcome outcome) {
     ClusterMemory next = MemoryUpdate.of(view, applied);
     if (decision instanceof Decision.Act(var step, var _, var _)) {
-      next = Refusals.withOutcome(next, view, step, outcome.refusal());
+      next = Refusals.withOutcome(next, view, step, outcome.failureReason());
     }
     byCluster.put(view.names(), new Entry(view.uid(), next));
   }

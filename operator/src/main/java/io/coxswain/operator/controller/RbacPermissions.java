@@ -80,7 +80,7 @@ public final class RbacPermissions {
   }
 
   /// The missing permissions, in the terms of `kubectl auth can-i`.
-  public List<String> missing() {
+  public List<String> findMissing() {
     return needed.stream()
         .filter(permission -> !isGranted(client, permission))
         .map(RbacPermissions::describe)

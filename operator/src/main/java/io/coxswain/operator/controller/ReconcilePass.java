@@ -134,7 +134,8 @@ final class ReconcilePass {
     try {
       observer
           .observeResourceOnly(names)
-          .ifPresent(view -> statusWriter.write(view, StatusAssembler.afterFailure(view, why)));
+          .ifPresent(
+              view -> statusWriter.write(view, StatusAssembler.assembleAfterFailure(view, why)));
     } catch (KubernetesClientException writeFailure) {
       LOG.debug("cannot record the failed reconcile in the status", writeFailure);
     }
@@ -152,7 +153,7 @@ final class ReconcilePass {
 
   private Optional<Result> reconcile(ClusterNames names) {
     boolean cached = observer.hasCachedRead(names);
-    Optional<ClusterView> seen = observer.observe(names, uid -> memories.of(names, uid));
+    Optional<ClusterView> seen = observer.observe(names, uid -> memories.memoryOf(names, uid));
     if (seen.isEmpty()) {
       forget(names);
       return Optional.empty();
@@ -219,7 +220,7 @@ final class ReconcilePass {
               Metric.STEPS,
               step.label(),
               reason.pascalCase(),
-              outcome.refusal().isPresent() ? "refused" : "done")
+              outcome.failureReason().isPresent() ? "refused" : "done")
           .increment();
     }
   }
@@ -270,7 +271,7 @@ final class ReconcilePass {
       if (!Refusals.lastReason(view, step).equals(Optional.of(why))) {
         withStepFields(LOG.atWarn(), step, message).addKeyValue("reason", why).log("a step failed");
       }
-      int times = Refusals.consecutiveCount(memories.of(names, view.uid()), step);
+      int times = Refusals.consecutiveCount(memories.memoryOf(names, view.uid()), step);
       events.emitWarning(subject, Reason.ACT_FAILED, message + ": " + why, step.key(), times);
       return;
     }

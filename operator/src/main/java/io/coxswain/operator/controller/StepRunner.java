@@ -45,7 +45,8 @@ final class StepRunner {
   /// no state and must not be delayed by other steps.
   void drainClients(ClusterView view) {
     ClientDrain.podsToDrain(view)
-        .forEach(pod -> view.access().endpoint(pod).ifPresent(adminClient(view)::drainClients));
+        .forEach(pod ->
+            view.storeAccess().clientEndpoint(pod).ifPresent(adminClient(view)::drainClients));
   }
 
   /// Tells the replicator whether the standby's spec differs from the primary, for the other site's
@@ -135,8 +136,8 @@ final class StepRunner {
       case Step.ChangeLimits(var change) ->
           callMember(
               view,
-              localMember(view),
-              member -> adminClient(view).change(member, change),
+              podForClientRequest(view),
+              member -> adminClient(view).applyChange(member, change),
               _ -> new Outcome.Done());
       case Step.ConfigureSpace(String pod, var settings) ->
           callMember(
@@ -218,7 +219,7 @@ final class StepRunner {
   private Outcome changeMembership(ClusterView view, long expectedIndex, MembershipChange change) {
     return callLeader(
         view,
-        leader -> adminClient(view).change(leader, expectedIndex, change),
+        leader -> adminClient(view).applyChange(leader, expectedIndex, change),
         _ -> new Outcome.Done());
   }
 
@@ -232,10 +233,10 @@ final class StepRunner {
       Outcome outcome =
           callMember(
               view,
-              localMember(view),
-              member -> adminClient(view).change(member, change),
+              podForClientRequest(view),
+              member -> adminClient(view).applyChange(member, change),
               _ -> new Outcome.Done());
-      if (outcome.refusal().isPresent()) {
+      if (outcome.failureReason().isPresent()) {
         return outcome;
       }
     }
@@ -259,7 +260,7 @@ final class StepRunner {
 
   /// Chooses the pod for a request that only the client port serves: the leader, or a ready pod if
   /// the leader is in another site.
-  private static Optional<String> localMember(ClusterView view) {
+  private static Optional<String> podForClientRequest(ClusterView view) {
     return view.sites().remoteLeader().isPresent()
         ? view.membersByPod().keySet().stream().filter(view::isReady).findFirst()
         : view.confirmedLeader().map(LeaderView::pod);
@@ -278,7 +279,7 @@ final class StepRunner {
     return store.forElectionTimeout(
         view.answers().values().stream()
             .flatMap(answer -> answer.response().stream())
-            .mapToLong(report -> report.timing().millis().electionMillis())
+            .mapToLong(report -> report.timing().toMillis().electionMillis())
             .max()
             .orElse(0));
   }
@@ -301,15 +302,16 @@ final class StepRunner {
       Function<T, Outcome> outcome) {
     Optional<Endpoint> member =
         pod.flatMap(name -> Optional.ofNullable(view.pods().get(name)))
-            .flatMap(view.access()::endpoint);
+            .flatMap(view.storeAccess()::clientEndpoint);
     if (member.isEmpty()) {
       return new Outcome.NotDone(pod.orElse("the leader") + " is unreachable");
     }
     return outcomeOf(call.apply(member.get()), outcome);
   }
 
-  private static <T> Outcome outcomeOf(MemberCallResult<T> answer, Function<T, Outcome> outcome) {
-    return switch (answer) {
+  private static <T> Outcome outcomeOf(
+      MemberCallResult<T> callResult, Function<T, Outcome> outcome) {
+    return switch (callResult) {
       case MemberCallResult.Answered<T>(T value) -> outcome.apply(value);
       case MemberCallResult.Refused<T>(var _, String why) ->
           new Outcome.NotDone("the member rejected the request: " + why);

@@ -96,7 +96,7 @@ final class StoreTaskWatch implements AutoCloseable {
                 namespace,
                 StoreTaskWatch::viewIfUnfinished,
                 () -> observer.listUnfinishedTasks(namespace)),
-            (TaskView task) -> check(task));
+            (TaskView task) -> reconcileOrReject(task));
     Runnable requested =
         subscribe(
             new RequestFeed.Source<>(
@@ -104,7 +104,7 @@ final class StoreTaskWatch implements AutoCloseable {
                 namespace,
                 StoreTaskWatch::viewIfPendingOnDemand,
                 () -> observer.requestedBackups(namespace)),
-            (BackupView backup) -> check(backup));
+            (BackupView backup) -> reconcileOrReject(backup));
     return () -> {
       tasks.run();
       requested.run();
@@ -141,7 +141,7 @@ final class StoreTaskWatch implements AutoCloseable {
     }
   }
 
-  private void check(BackupView backup) {
+  private void reconcileOrReject(BackupView backup) {
     ClusterNames names = backup.cluster();
     if (observer
         .observeResourceOnly(names)
@@ -160,7 +160,7 @@ final class StoreTaskWatch implements AutoCloseable {
     }
   }
 
-  private void check(TaskView task) {
+  private void reconcileOrReject(TaskView task) {
     Optional<ClusterNames> cluster =
         Optional.ofNullable(task.spec().cluster())
             .map(name -> new ClusterNames(task.namespace(), name));

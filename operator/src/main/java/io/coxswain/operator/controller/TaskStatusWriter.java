@@ -24,20 +24,20 @@ final class TaskStatusWriter {
   }
 
   /// Writes a task's status if it has changed.
-  void write(TaskStatusUpdate answer, Instant now) {
-    StoreTaskStatus status = TaskStatuses.of(answer, now);
-    if (status.equals(answer.task().status())) {
+  void write(TaskStatusUpdate update, Instant now) {
+    StoreTaskStatus status = TaskStatuses.of(update, now);
+    if (status.equals(update.task().status())) {
       return;
     }
     try {
-      kubernetes.writeStatus(answer.task(), status);
+      kubernetes.writeStatus(update.task(), status);
     } catch (KubernetesClientException refusal) {
       String message = ApiErrors.describe(refusal);
       if (!ApiErrors.isOutdated(refusal) && !message.equals(lastLoggedError.getAndSet(message))) {
         LOG.atWarn()
             .addKeyValue(
                 "object",
-                "StoreTask %s/%s".formatted(answer.task().namespace(), answer.task().name()))
+                "StoreTask %s/%s".formatted(update.task().namespace(), update.task().name()))
             .addKeyValue("reason", message)
             .log("cannot update the status of a StoreTask");
       }

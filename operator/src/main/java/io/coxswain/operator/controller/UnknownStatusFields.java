@@ -48,7 +48,7 @@ final class UnknownStatusFields {
   StoreClusterStatus asStored(ClusterNames names, StoreClusterStatus status) {
     return unknown.isEmpty()
         ? status
-        : StoreClusterReader.status(
+        : StoreClusterReader.parseStatus(
                 names, withoutUnknownFields(JSON.convertValue(status, JsonNode.class)))
             .status();
   }

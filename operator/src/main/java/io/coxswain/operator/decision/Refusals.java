@@ -50,7 +50,7 @@ public final class Refusals {
 
   /// Returns the given decision, or a [Decision.Wait] if its step was refused too recently to be
   /// retried.
-  public static Decision unlessBackingOff(ClusterView view, Decision.Act act) {
+  public static Decision applyBackoff(ClusterView view, Decision.Act act) {
     Duration backoff = remainingBackoff(view, act.step());
     return backoff.isZero()
         ? act

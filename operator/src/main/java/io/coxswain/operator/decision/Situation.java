@@ -46,7 +46,7 @@ public record Situation(
   }
 
   /// Whether a pod's ordinal is below the desired member count.
-  public boolean isWanted(String pod) {
+  public boolean isWithinDesiredCount(String pod) {
     return view.names().ordinal(pod).orElseThrow() < wantedMembers;
   }
 

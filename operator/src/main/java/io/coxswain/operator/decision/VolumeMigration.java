@@ -37,7 +37,7 @@ public final class VolumeMigration {
 
   private static boolean hasUnsuitableVolume(ClusterView view, String pod) {
     return Optional.ofNullable(view.volumes().get(view.names().volume(pod)))
-        .filter(volume -> view.owns(volume) && volume.bound() && !volume.deleting())
+        .filter(volume -> view.owns(volume) && volume.isBound() && !volume.isDeleting())
         .filter(volume -> !canMatchSpec(view, volume) || isOnExcludedNodes(view, pod))
         .isPresent();
   }
@@ -88,7 +88,7 @@ public final class VolumeMigration {
     boolean tooLarge = Math.min(volume.requestedBytes(), volume.capacityBytes()) > wanted;
     return !ofAnotherClass
         && !tooLarge
-        && Expansions.failure(view, volume).isEmpty()
+        && Expansions.failureReason(view, volume).isEmpty()
         && (volume.requestedBytes() >= wanted || !cannotGrow(view, volume));
   }
 
@@ -118,8 +118,9 @@ public final class VolumeMigration {
   }
 
   /// Whether the storage fingerprint of a PVC or StatefulSet matches the current spec.
-  public static boolean isFromCurrentSpec(ClusterView view, Optional<String> madeFrom) {
-    return madeFrom.equals(Optional.of(BootstrapSpecFingerprints.storageFingerprint(view.spec())));
+  public static boolean isFromCurrentSpec(ClusterView view, Optional<String> specFingerprint) {
+    return specFingerprint.equals(
+        Optional.of(BootstrapSpecFingerprints.storageFingerprint(view.spec())));
   }
 
   /// Whether the StatefulSet's PVC template would create volumes that do not match the spec.

@@ -205,17 +205,17 @@ public enum Reason {
 
   /// The explanation for the documentation.
   public String meaning() {
-    return text("meaning");
+    return lookUpText("meaning");
   }
 
   /// The recommended action for the user.
   public String nextAction() {
     return diagnosed
         ? "See [diagnosis](diagnosis.md#%s).".formatted(pascalCase.toLowerCase(Locale.ROOT))
-        : text("action");
+        : lookUpText("action");
   }
 
-  private String text(String kind) {
+  private String lookUpText(String kind) {
     return ResourceBundle.getBundle(Reason.class.getPackageName() + ".reasons", Locale.ROOT)
         .getString(name() + "." + kind);
   }

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 
 /// The operator's metric registry, including JVM and process metrics. Thread-safe.
 public final class OperatorMetrics implements AutoCloseable {
-  /// The content type of [#text()].
+  /// The content type of [#scrape()].
   public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
   /// The finite bucket bounds of all histograms. They are the defaults of Prometheus' Go client
@@ -95,7 +95,7 @@ public final class OperatorMetrics implements AutoCloseable {
   }
 
   /// All families, in the Prometheus text format 0.0.4.
-  public String text() {
+  public String scrape() {
     return registry.scrape();
   }
 

@@ -44,7 +44,7 @@ final class AuxiliaryPodViews {
                     ? Optional.of(describeEviction(pod, status))
                     : Optional.empty())
             .or(() ->
-                PodBlockers.of(List.of(pod), Map.of(), List.of(), now).values().stream()
+                PodBlockers.reasonsByPod(List.of(pod), Map.of(), List.of(), now).values().stream()
                     .findFirst())
             .or(() -> lastExit(pod).map(AuxiliaryPodViews::describeTermination))
             .or(() -> phase.equals("Pending") ? failedMount.get() : Optional.empty())

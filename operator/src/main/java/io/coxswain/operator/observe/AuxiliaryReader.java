@@ -5,7 +5,7 @@ import io.coxswain.api.backup.AgentReport;
 import io.coxswain.api.migration.ImportReport;
 import io.coxswain.api.standby.ReplicatorReport;
 import io.coxswain.crd.v1alpha1.RestoreSpec;
-import io.coxswain.operator.schema.DefinitionCheck;
+import io.coxswain.operator.schema.CrdCheck;
 import io.coxswain.operator.schema.StoreBackupReader;
 import io.coxswain.operator.schema.UntypedStoreBackup;
 import io.coxswain.operator.storeclient.AuxiliaryClient;
@@ -121,7 +121,7 @@ final class AuxiliaryReader {
       if (!why.equals(lastLoggedError.getAndSet(why))) {
         LOG.atWarn()
             .addKeyValue("reason", why)
-            .addKeyValue("remedy", "if the CRD is missing: " + DefinitionCheck.REMEDY)
+            .addKeyValue("remedy", "if the CRD is missing: " + CrdCheck.REMEDY)
             .log("cannot list StoreBackups");
       }
       return Optional.empty();

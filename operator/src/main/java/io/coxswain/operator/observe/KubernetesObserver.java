@@ -75,7 +75,7 @@ public final class KubernetesObserver extends Observer {
   }
 
   @Override
-  Optional<RecentReads.Found> readResource(ClusterNames names) {
+  Optional<RecentReads.Found> readResourceOnly(ClusterNames names) {
     return activeCluster(names)
         .map(cluster ->
             new RecentReads.Found(
@@ -111,7 +111,7 @@ public final class KubernetesObserver extends Observer {
   }
 
   /// Observes the live state as if the given StoreCluster were applied, without cache or memory.
-  public ClusterView observeAsIf(UntypedStoreCluster cluster) {
+  public ClusterView observeAsIfApplied(UntypedStoreCluster cluster) {
     ClusterNames names =
         new ClusterNames(cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
     return buildView(names, read(names, cluster), ClusterMemory.EMPTY);
@@ -171,7 +171,8 @@ public final class KubernetesObserver extends Observer {
         read.statefulSet().map(Views::of),
         read.genesis().map(formats.genesis()),
         pods,
-        PodBlockers.of(read.pods(), nodeWatch.nodes(), read.failedCreateEvents(), clock.instant()),
+        PodBlockers.reasonsByPod(
+            read.pods(), nodeWatch.nodes(), read.failedCreateEvents(), clock.instant()),
         volumes,
         Stream.<Stream<? extends HasMetadata>>of(
                 read.others().stream(), read.statefulSet().stream(), read.genesis().stream())
@@ -191,7 +192,7 @@ public final class KubernetesObserver extends Observer {
   /// field manager owns them.
   private StoreClusterStatus parseStatus(ClusterNames names, UntypedStoreCluster cluster) {
     StoreClusterReader.StatusReading reading =
-        StoreClusterReader.status(names, cluster.getStatus());
+        StoreClusterReader.parseStatus(names, cluster.getStatus());
     if (reading.dropped().isEmpty()) {
       dropped.remove(names);
     } else if (!reading.dropped().equals(dropped.put(names, reading.dropped()))) {

@@ -4,11 +4,11 @@ import io.coxswain.crd.v1alpha1.StoreClusterSpec;
 import io.coxswain.operator.schema.CertManagerCertificate;
 import io.coxswain.operator.schema.UntypedStoreCluster;
 import io.coxswain.operator.view.AuxiliaryPod;
+import io.coxswain.operator.view.CertificatePlane;
 import io.coxswain.operator.view.CertificateSources;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.GenesisView;
 import io.coxswain.operator.view.ObjectView;
-import io.coxswain.operator.view.Plane;
 import io.coxswain.operator.view.TaskView;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Event;
@@ -119,7 +119,7 @@ final class KubernetesReader {
               .filter(object ->
                   !unwanted.contains(
                           new ObjectView.Key(object.getKind(), object.getMetadata().getName()))
-                      || Views.owner(object).equals(Optional.of(uid)))
+                      || Views.controllerUid(object).equals(Optional.of(uid)))
               .toList(),
           sources,
           unreadable.entrySet().stream()
@@ -155,11 +155,12 @@ final class KubernetesReader {
       unwanted.add(new ObjectView.Key(NETWORK_POLICY, names.networkPolicy()));
       unwanted.add(new ObjectView.Key(NETWORK_POLICY, names.auxiliaryNetworkPolicy()));
     }
-    Stream.of(Plane.values())
+    Stream.of(CertificatePlane.values())
         .filter(plane -> plane.issuer(spec).isEmpty())
         .forEach(plane ->
             unwanted.add(
-                new ObjectView.Key(CertificateSources.CERTIFICATE_KIND, plane.issuedName(names))));
+                new ObjectView.Key(
+                    CertificateSources.CERTIFICATE_KIND, plane.certManagerName(names))));
     return unwanted;
   }
 
@@ -369,8 +370,8 @@ final class KubernetesReader {
 
   private Map<ObjectView.Key, Supplier<Optional<HasMetadata>>> certificateReads(
       ClusterNames names) {
-    return Stream.of(Plane.values())
-        .map(plane -> plane.issuedName(names))
+    return Stream.of(CertificatePlane.values())
+        .map(plane -> plane.certManagerName(names))
         .collect(
             Collectors.toMap(
                 name -> new ObjectView.Key(CertificateSources.CERTIFICATE_KIND, name),

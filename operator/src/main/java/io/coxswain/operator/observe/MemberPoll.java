@@ -148,19 +148,19 @@ public final class MemberPoll {
 
   /// Builds the leader's view. Users and tenants are fetched only from a confirmed leader.
   ///
-  /// @param confirmed the leader's endpoint; empty if no linearizable read has confirmed the leader
+  /// @param confirmedEndpoint the leader's endpoint; empty if no linearizable read has confirmed the leader
   LeaderView leaderView(
-      String name, MemberReport report, Optional<Endpoint> confirmed, Known known) {
+      String name, MemberReport report, Optional<Endpoint> confirmedEndpoint, Known known) {
     return new LeaderView(
         name,
         report,
-        confirmed.isPresent(),
-        confirmed.flatMap(_ -> fetchAuthState(report, confirmed, known)),
-        confirmed.flatMap(_ -> fetchTenants(report, confirmed)));
+        confirmedEndpoint.isPresent(),
+        confirmedEndpoint.flatMap(_ -> fetchAuthState(report, confirmedEndpoint, known)),
+        confirmedEndpoint.flatMap(_ -> fetchTenants(report, confirmedEndpoint)));
   }
 
   Optional<Endpoint> endpoint(StoreAccess access, PodView pod) {
-    return access.endpoint(pod).map(route);
+    return access.clientEndpoint(pod).map(route);
   }
 
   /// Polls peer ports concurrently, and returns the responses under the same keys.
@@ -199,7 +199,7 @@ public final class MemberPoll {
   }
 
   StoreAdmin clientFor(MemberReport report) {
-    return store.forElectionTimeout(report.timing().millis().electionMillis());
+    return store.forElectionTimeout(report.timing().toMillis().electionMillis());
   }
 
   boolean confirmLeader(MemberReport report, Endpoint endpoint) {

@@ -44,7 +44,7 @@ public abstract class Observer {
   abstract Optional<RecentReads.Found> readLive(ClusterNames names);
 
   /// Like [#readLive], but reads only the StoreCluster and not the objects that it owns.
-  abstract Optional<RecentReads.Found> readResource(ClusterNames names);
+  abstract Optional<RecentReads.Found> readResourceOnly(ClusterNames names);
 
   abstract StoreClusterView parseCluster(ClusterNames names, UntypedStoreCluster cluster);
 
@@ -97,14 +97,14 @@ public abstract class Observer {
   }
 
   /// Updates the cached StoreCluster after the operator has written only its status.
-  public void onStatusWritten(ClusterNames names, UntypedStoreCluster now) {
-    recent.onStatusWritten(names, parseCluster(names, now));
+  public void onStatusWritten(ClusterNames names, UntypedStoreCluster updated) {
+    recent.onStatusWritten(names, parseCluster(names, updated));
   }
 
   /// Observes only the StoreCluster, which works even when its other objects cannot be read.
   /// Returns empty if it is deleted or being deleted.
   public Optional<ClusterView> observeResourceOnly(ClusterNames names) {
-    return readResource(names).map(found -> buildView(names, found, ClusterMemory.EMPTY));
+    return readResourceOnly(names).map(found -> buildView(names, found, ClusterMemory.EMPTY));
   }
 
   ClusterView buildView(ClusterNames names, RecentReads.Found found, ClusterMemory memory) {

@@ -55,7 +55,7 @@ final class PodBlockers {
   /// @param pods the existing pods
   /// @param nodes all nodes; empty if unknown
   /// @param refusals the Events of pods that could not be created
-  static SortedMap<String, String> of(
+  static SortedMap<String, String> reasonsByPod(
       List<Pod> pods, Map<String, NodeView> nodes, List<Event> refusals, Instant now) {
     SortedMap<String, String> found = new TreeMap<>();
     refusals.stream()

@@ -50,13 +50,13 @@ final class RecentReads {
   }
 
   /// Replaces the cached StoreCluster after the operator has written only its status.
-  void onStatusWritten(ClusterNames names, StoreClusterView now) {
+  void onStatusWritten(ClusterNames names, StoreClusterView updated) {
     reads.computeIfPresent(
         names,
         (_, read) ->
             new Read(
                 read.readId(),
-                read.found().map(found -> new Found(now, found.ownedObjects())),
+                read.found().map(found -> new Found(updated, found.ownedObjects())),
                 read.atMillis(),
                 read.ttlMillis()));
   }

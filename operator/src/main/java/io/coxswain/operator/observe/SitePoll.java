@@ -61,12 +61,13 @@ final class SitePoll {
   private ClusterView poll(Optional<Integer> minAvailable) {
     List<Responder> responders = new ArrayList<>(localResponders());
     Round round =
-        pollWith(Optional.ofNullable(view.secrets().get(view.names().peerSecret())), responders);
+        pollWithCertificate(
+            Optional.ofNullable(view.secrets().get(view.names().peerSecret())), responders);
     Optional<SecretView> joinSecret =
         CertificateSources.joinSecret(view.spec()).map(view.sources().secrets()::get);
     boolean usedJoinSecret = false;
     if (round.remote().isEmpty() && joinSecret.isPresent()) {
-      Round second = pollWith(joinSecret, responders);
+      Round second = pollWithCertificate(joinSecret, responders);
       usedJoinSecret = !second.remote().isEmpty();
       round = usedJoinSecret ? second : round;
     }
@@ -106,7 +107,7 @@ final class SitePoll {
       view.report(pod.name())
           .flatMap(report ->
               members
-                  .endpoint(view.access(), pod)
+                  .endpoint(view.storeAccess(), pod)
                   .map(endpoint -> new Responder(pod.name(), report, endpoint, false)))
           .ifPresent(found::add);
     }
@@ -115,7 +116,7 @@ final class SitePoll {
 
   /// Polls the peer URLs with one certificate. Nothing is polled during a quorum recovery, which
   /// abandons the other sites.
-  private Round pollWith(Optional<SecretView> certificate, List<Responder> local) {
+  private Round pollWithCertificate(Optional<SecretView> certificate, List<Responder> local) {
     Round round = new Round(new HashMap<>(), new ArrayList<>());
     if (certificate.isEmpty() || view.status().openRecovery().isPresent()) {
       return round;

@@ -3,7 +3,7 @@ package io.coxswain.operator.observe;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.coxswain.operator.schema.DefinitionCheck;
+import io.coxswain.operator.schema.CrdCheck;
 import io.coxswain.operator.schema.PruningCheck;
 import io.coxswain.operator.schema.UntypedStoreCluster;
 import io.coxswain.operator.view.ClusterNames;
@@ -34,15 +34,15 @@ final class SpecFieldsReader {
     SpecFields recorded =
         read.others().stream()
             .filter(object -> isPeerService(names, object))
-            .filter(
-                service -> Views.owner(service).equals(Optional.of(cluster.getMetadata().getUid())))
+            .filter(service ->
+                Views.controllerUid(service).equals(Optional.of(cluster.getMetadata().getUid())))
             .findFirst()
             .flatMap(service ->
                 Views.mapValue(
                     service.getMetadata().getAnnotations(), ClusterNames.SPEC_FIELDS_ANNOTATION))
             .flatMap(SpecFieldsReader::parse)
             .orElse(SpecFields.NONE);
-    return PruningCheck.compare(recorded, cluster, () -> DefinitionCheck.unknownFields(client));
+    return PruningCheck.compare(recorded, cluster, () -> CrdCheck.unknownFields(client));
   }
 
   /// Whether the status reports pruned fields. If so, an unreadable peer Service must fail the

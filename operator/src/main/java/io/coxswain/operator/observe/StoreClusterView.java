@@ -23,7 +23,7 @@ record StoreClusterView(
         cluster.getMetadata().getUid(),
         Optional.ofNullable(cluster.getMetadata().getGeneration()).orElse(0L),
         cluster.getMetadata().getResourceVersion(),
-        StoreClusterReader.spec(cluster.getSpec()),
+        StoreClusterReader.parseSpec(cluster.getSpec()),
         status,
         Views.annotations(cluster));
   }

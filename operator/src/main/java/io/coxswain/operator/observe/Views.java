@@ -55,10 +55,10 @@ final class Views {
         set.getMetadata().getResourceVersion(),
         set.getSpec().getReplicas(),
         mapValue(set.getMetadata().getAnnotations(), ClusterNames.MADE_FROM_ANNOTATION),
-        template(template.orElse(null)),
+        parseTemplateMark(template.orElse(null)),
         ContainerFingerprint.container(set).map(Container::getImage).orElse(""),
         mapValue(template.orElse(null), ClusterNames.CONTAINER_ANNOTATION)
-            .filter(given -> !ContainerFingerprint.current(set).equals(Optional.of(given)))
+            .filter(given -> !ContainerFingerprint.ofStatefulSet(set).equals(Optional.of(given)))
             .isPresent(),
         ContainerFingerprint.container(set).stream()
             .flatMap(container -> container.getEnv().stream())
@@ -88,20 +88,20 @@ final class Views {
         pod.getMetadata().getDeletionTimestamp() != null,
         container.map(ContainerStatus::getRestartCount).orElse(0),
         container.flatMap(Views::lastError),
-        template(pod.getMetadata().getAnnotations()));
+        parseTemplateMark(pod.getMetadata().getAnnotations()));
   }
 
-  private static TemplateMark template(
+  private static TemplateMark parseTemplateMark(
       @org.jspecify.annotations.Nullable Map<String, String> annotations) {
     return new TemplateMark(
         mapValue(annotations, ClusterNames.REVISION_ANNOTATION).orElse(""),
         mapValue(annotations, ClusterNames.RESTARTED_AT_ANNOTATION).orElse(""),
         mapValue(annotations, ClusterNames.TRANSPORT_ANNOTATION)
-            .flatMap(Views::transport)
+            .flatMap(Views::parseTransport)
             .orElse(Transport.PLAINTEXT));
   }
 
-  static Optional<Transport> transport(String text) {
+  static Optional<Transport> parseTransport(String text) {
     return Arrays.stream(Transport.values())
         .filter(transport -> transport.name().equals(text))
         .findFirst();
@@ -119,10 +119,10 @@ final class Views {
         object.getMetadata().getName(),
         object.getMetadata().getUid(),
         object.getMetadata().getResourceVersion(),
-        owner(object).or(() -> retainedSecretOwnerUid(object)),
+        controllerUid(object).or(() -> retainedSecretOwnerUid(object)),
         isOrphan(names, object.getMetadata()),
         mapValue(object.getMetadata().getAnnotations(), hashAnnotation),
-        arguments(object),
+        containerArguments(object),
         object instanceof Service service ? loadBalancerHosts(service) : List.of());
   }
 
@@ -152,7 +152,7 @@ final class Views {
         .map(IntOrString::getIntVal);
   }
 
-  private static List<String> arguments(HasMetadata object) {
+  private static List<String> containerArguments(HasMetadata object) {
     return object instanceof Deployment deployment
         ? deployment.getSpec().getTemplate().getSpec().getContainers().stream()
             .flatMap(container -> container.getArgs().stream())
@@ -183,7 +183,7 @@ final class Views {
         mapValue(annotations, ClusterNames.RESTART_ANNOTATION));
   }
 
-  static Optional<String> owner(HasMetadata object) {
+  static Optional<String> controllerUid(HasMetadata object) {
     return Optional.ofNullable(object.getMetadata().getOwnerReferences()).orElse(List.of()).stream()
         .filter(reference -> Boolean.TRUE.equals(reference.getController()))
         .map(OwnerReference::getUid)
@@ -198,11 +198,11 @@ final class Views {
   /// Collects the provided certificate Secrets, and the cert-manager Certificates that are not
   /// ready.
   ///
-  /// @param others the cluster's objects, including its Certificates
+  /// @param clusterObjects the cluster's objects, including its Certificates
   static CertificateSources certificateSources(
-      List<HasMetadata> secrets, List<HasMetadata> others) {
+      List<HasMetadata> secrets, List<HasMetadata> clusterObjects) {
     Map<String, String> pending = new HashMap<>();
-    for (HasMetadata object : others) {
+    for (HasMetadata object : clusterObjects) {
       if (object instanceof CertManagerCertificate certificate) {
         certificate
             .pendingReason()

@@ -51,7 +51,7 @@ final class VolumeViews {
             && Views.mapValue(metadata.getLabels(), ClusterNames.CLUSTER_LABEL).isEmpty(),
         annotation(claim, ClusterNames.MEMBER_ID_ANNOTATION),
         annotation(claim, ClusterNames.CLUSTER_ID_ANNOTATION),
-        annotation(claim, ClusterNames.TRANSPORT_ANNOTATION).flatMap(Views::transport),
+        annotation(claim, ClusterNames.TRANSPORT_ANNOTATION).flatMap(Views::parseTransport),
         annotation(claim, ClusterNames.VOLUMES_ANNOTATION),
         Optional.ofNullable(claim.getSpec().getStorageClassName()),
         requestedBytes(claim.getSpec()),

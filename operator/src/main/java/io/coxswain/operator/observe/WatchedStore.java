@@ -29,7 +29,7 @@ public final class WatchedStore<T extends HasMetadata> extends BasicItemStore<T>
 
   @Override
   public T put(String key, T object) {
-    object.setMetadata(identity(object.getMetadata()));
+    object.setMetadata(stripMetadata(object.getMetadata()));
     switch (object) {
       case Pod pod -> {
         pod.setSpec(null);
@@ -61,7 +61,7 @@ public final class WatchedStore<T extends HasMetadata> extends BasicItemStore<T>
     return super.put(key, object);
   }
 
-  private static ObjectMeta identity(ObjectMeta whole) {
+  private static ObjectMeta stripMetadata(ObjectMeta whole) {
     ObjectMetaBuilder identity =
         new ObjectMetaBuilder()
             .withNamespace(whole.getNamespace())

@@ -31,7 +31,7 @@ public final class FeatureLevelSoak {
 
   /// The level to raise the cluster to; empty if there is none, it is still soaking, or a safety
   /// check fails.
-  public static Optional<Integer> dueLevel(ClusterView view) {
+  public static Optional<Integer> levelToRaiseTo(ClusterView view) {
     boolean soaked =
         recordedStartTime(view)
             .flatMap(start -> endTime(view, start))
@@ -61,14 +61,14 @@ public final class FeatureLevelSoak {
     }
     Optional<Instant> start = recordedStartTime(view).or(() -> newStartTime(view));
     Optional<Instant> end = start.flatMap(since -> endTime(view, since));
-    boolean raising = hasLeader ? dueLevel(view).isPresent() : isRaiseRecorded(view);
+    boolean raising = hasLeader ? levelToRaiseTo(view).isPresent() : isRaiseRecorded(view);
     return FeatureLevelStatusBuilder.builder()
         .current(FeatureLevels.activeLevel(view).orElse(null))
         .supported(FeatureLevels.supportedLevel(view).orElse(null))
         .supportedSince(start.map(Operations::timestamp).orElse(null))
         .raiseAt(end.map(Operations::timestamp).orElse(null))
         .raising(raising ? true : null)
-        .message(nextLevel(view).map(level -> message(view, level, end)).orElse(null))
+        .message(nextLevel(view).map(level -> statusMessage(view, level, end)).orElse(null))
         .build();
   }
 
@@ -111,13 +111,13 @@ public final class FeatureLevelSoak {
   /// running the desired image counts as soak time.
   private static boolean isInterrupted(ClusterView view) {
     return WantedVersion.changesImage(view)
-        || olderVersion(view).isPresent()
+        || specVersionIfTooOld(view).isPresent()
         || view.spec().hibernates();
   }
 
   /// The spec's version, if it is too old to support the next feature level. When the image is
   /// pinned by digest, the spec's version can differ from the running one.
-  private static Optional<String> olderVersion(ClusterView view) {
+  private static Optional<String> specVersionIfTooOld(ClusterView view) {
     return Optional.ofNullable(view.status().version())
         .map(present -> WantedVersion.imageVersion(WantedVersion.of(view.spec(), present)))
         .filter(version ->
@@ -127,7 +127,7 @@ public final class FeatureLevelSoak {
   }
 
   private static boolean allMembersUpdated(ClusterView view) {
-    return Rollout.of(view).isComplete() && FeatureLevels.allRespond(view);
+    return Rollout.of(view).isComplete() && FeatureLevels.allMembersRespond(view);
   }
 
   /// Describes the first unmet precondition for raising the feature level after the soak. The
@@ -158,8 +158,8 @@ public final class FeatureLevelSoak {
         : Optional.of("all members are up to date and healthy");
   }
 
-  private static String message(ClusterView view, int level, Optional<Instant> end) {
-    Optional<String> older = olderVersion(view);
+  private static String statusMessage(ClusterView view, int level, Optional<Instant> end) {
+    Optional<String> older = specVersionIfTooOld(view);
     if (older.isPresent()) {
       return "the level is not raised to %d because the spec asks for version %s"
           .formatted(level, older.get());

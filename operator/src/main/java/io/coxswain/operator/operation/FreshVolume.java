@@ -24,7 +24,7 @@ public final class FreshVolume {
   ///
   /// @param why the message for the deletion of the old PVC
   public static Decision planNextStep(ClusterView view, VolumeView old, Reason reason, String why) {
-    if (!old.deleting()) {
+    if (!old.isDeleting()) {
       return new Decision.Act(new Step.DeleteVolume(old), reason, why);
     }
     return Optional.ofNullable(view.pods().get(old.pod()))

@@ -22,7 +22,7 @@ public final class Joins {
   private Joins() {}
 
   /// The attempt in flight to add this pod's member.
-  public static Optional<OperationStatus> of(ClusterView view, String pod) {
+  public static Optional<OperationStatus> currentAttempt(ClusterView view, String pod) {
     return Optional.ofNullable(view.status().operation())
         .filter(operation -> operation.type() == OperationStatus.Type.ADD_MEMBER)
         .filter(operation -> operation.member().equals(pod));
@@ -41,7 +41,7 @@ public final class Joins {
     int count = before == null ? 1 : before.count() + 1;
     String why = failureReason(view, join.member());
     return join.withAttempts(0)
-        .withLeaving(Removals.leavingWithVolume(view, join.member(), learner.memberId()))
+        .withLeaving(Removals.newRemovalRecord(view, join.member(), learner.memberId()))
         .withFailedJoins(
             new FailedJoins(
                 count,
@@ -63,7 +63,7 @@ public final class Joins {
   /// Why a learner has not joined.
   public static String failureReason(ClusterView view, String pod) {
     return UnreachableLearner.describe(view)
-        .or(() -> PodTrouble.of(view, pod))
+        .or(() -> PodTrouble.whyNotRunning(view, pod))
         .or(() ->
             Optional.ofNullable(view.pods().get(pod))
                 .flatMap(PodView::lastError)

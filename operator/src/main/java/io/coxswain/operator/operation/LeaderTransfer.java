@@ -30,7 +30,7 @@ public final class LeaderTransfer {
       Situation situation, MemberId leader, Reason reason, String upcomingEvent) {
     // A leaving site prefers a remote successor, because a local one would have to transfer again.
     Optional<MemberId> successor =
-        situation.view().siteLeaves()
+        situation.view().isSiteLeaving()
             ? remoteSuccessor(situation).or(() -> localSuccessor(situation))
             : localSuccessor(situation).or(() -> remoteSuccessor(situation));
     return successor

@@ -21,7 +21,7 @@ public final class Removals {
   private Removals() {}
 
   /// The record to write before a removal that also deletes the member's PVC.
-  public static Leaving leavingWithVolume(ClusterView view, String pod, MemberId member) {
+  public static Leaving newRemovalRecord(ClusterView view, String pod, MemberId member) {
     return new Leaving(
         member.toString(),
         Optional.ofNullable(view.volumes().get(view.names().volume(pod)))
@@ -73,7 +73,7 @@ public final class Removals {
   }
 
   /// The member and PVC that the status records as being removed.
-  public static Optional<Leaving> of(ClusterView view) {
+  public static Optional<Leaving> recordedRemoval(ClusterView view) {
     return Optional.ofNullable(view.status().operation()).map(OperationStatus::leaving);
   }
 
@@ -81,7 +81,7 @@ public final class Removals {
   public static boolean awaitingCleanup(ClusterView view, OperationStatus operation) {
     Leaving leaving = operation.leaving();
     if (leaving == null
-        || isListed(view, leaving)
+        || isInMemberList(view, leaving)
         || view.membersByPod().containsKey(operation.member())) {
       return false;
     }
@@ -105,7 +105,7 @@ public final class Removals {
   /// Whether the member has been removed and the cleanup is complete.
   static boolean isComplete(ClusterView view, OperationStatus operation) {
     Leaving leaving = operation.leaving();
-    return leaving != null && !isListed(view, leaving) && !awaitingCleanup(view, operation);
+    return leaving != null && !isInMemberList(view, leaving) && !awaitingCleanup(view, operation);
   }
 
   /// The PVC to delete with the member; empty if it is already deleted or is retained.
@@ -117,7 +117,7 @@ public final class Removals {
             .filter(volume -> volume.uid().equals(leaving.volumeUid()));
   }
 
-  private static boolean isListed(ClusterView view, Leaving leaving) {
+  private static boolean isInMemberList(ClusterView view, Leaving leaving) {
     return view.membersByPod().values().stream()
         .anyMatch(member -> member.memberId().toString().equals(leaving.memberId()));
   }

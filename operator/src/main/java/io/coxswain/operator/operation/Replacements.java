@@ -16,7 +16,7 @@ public final class Replacements {
   private Replacements() {}
 
   /// The value of `status.lastReplacement` after a decision; null if no member was ever replaced.
-  public static @Nullable ReplacementStatus last(ClusterView view, Decision decision) {
+  public static @Nullable ReplacementStatus lastReplacement(ClusterView view, Decision decision) {
     return decision instanceof Decision.Act(Step.BeginOperation(var begun), var _, var _)
             && begun.type() == OperationStatus.Type.REPLACE_MEMBER
         ? new ReplacementStatus(
@@ -27,7 +27,7 @@ public final class Replacements {
   }
 
   /// The replacement in flight, until the old member and its volume are gone.
-  public static Optional<OperationStatus> inFlight(ClusterView view) {
+  public static Optional<OperationStatus> currentReplacement(ClusterView view) {
     return Optional.ofNullable(view.status().operation())
         .filter(operation -> operation.type() == OperationStatus.Type.REPLACE_MEMBER);
   }

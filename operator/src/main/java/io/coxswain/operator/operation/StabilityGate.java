@@ -20,24 +20,24 @@ public final class StabilityGate {
 
   /// Requires an open maintenance window, if any is configured, and the conditions of [#checkForRepair].
   ///
-  /// @param what the pending action for the message, such as `the next member restarts`
-  public static Optional<String> checkForDisruption(Situation situation, String what) {
+  /// @param action the pending action for the message, such as `the next member restarts`
+  public static Optional<String> checkForDisruption(Situation situation, String action) {
     ClusterView view = situation.view();
     Optional<Instant> window = MaintenanceWindow.opensAt(view);
     if (window.isPresent()) {
       return window.map(opening ->
           "%s in the next maintenance window (spec.update.windows), which opens at %s"
-              .formatted(what, Operations.timestamp(opening)));
+              .formatted(action, Operations.timestamp(opening)));
     }
-    return checkForRepair(situation, what);
+    return checkForRepair(situation, action);
   }
 
   /// Requires that all members are ready, and that all voters have been healthy for as long as the
   /// spec asks. A repair does not wait for a maintenance window.
-  public static Optional<String> checkForRepair(Situation situation, String what) {
+  public static Optional<String> checkForRepair(Situation situation, String action) {
     ClusterView view = situation.view();
     if (situation.health().isEmpty()) {
-      return Optional.of(what + " when the cluster has a confirmed leader");
+      return Optional.of(action + " when the cluster has a confirmed leader");
     }
     Health health = situation.health().get();
     Optional<String> absent =
@@ -48,26 +48,26 @@ public final class StabilityGate {
     if (!health.allVotersHealthy()) {
       return Optional.of(
           "%s when all voters are healthy; unhealthy: %s"
-              .formatted(what, String.join(", ", health.unhealthyPods(view))));
+              .formatted(action, String.join(", ", health.unhealthyPods(view))));
     }
     Duration stable = view.spec().wantedUpdate().stable();
     return view.votersHealthyFor(stable)
         ? Optional.empty()
         : Optional.of(
-            "%s when all voters have been healthy for %d s".formatted(what, stable.toSeconds()));
+            "%s when all voters have been healthy for %d s".formatted(action, stable.toSeconds()));
   }
 
   /// Requires that the remaining healthy voters can reach each other, so that any of them can lead.
   /// The member's own links are ignored, because a restart or a replacement may fix them.
   ///
   /// @param pod the member to stop
-  /// @param how the verb for the message, such as `restarts`
-  public static Optional<String> checkLinksWithout(Situation situation, String pod, String how) {
+  /// @param verb the verb for the message, such as `restarts`
+  public static Optional<String> checkLinksWithout(Situation situation, String pod, String verb) {
     Set<MemberId> staying =
         situation.health().orElseThrow().healthy().stream()
             .filter(voter -> !situation.podOf(voter).equals(pod))
             .collect(Collectors.toSet());
-    return describeBrokenLink(situation, staying, pod, how);
+    return describeBrokenLink(situation, staying, pod, verb);
   }
 
   /// Checks that the other voters can reach each other before a pod is evicted. Broken links of the
@@ -85,12 +85,12 @@ public final class StabilityGate {
   }
 
   private static Optional<String> describeBrokenLink(
-      Situation situation, Set<MemberId> voters, String pod, String how) {
+      Situation situation, Set<MemberId> voters, String pod, String verb) {
     return BrokenLink.findAmong(situation.view(), voters).stream()
         .findFirst()
         .map(link ->
             "%s %s when %s can connect to %s; if this lasts, check DNS and port 2380 between them, or delete the pod of one of the two"
-                .formatted(pod, how, situation.podOf(link.from()), situation.podOf(link.to())));
+                .formatted(pod, verb, situation.podOf(link.from()), situation.podOf(link.to())));
   }
 
   /// Checks the links before a removal. Removing a learner or an unhealthy voter does not weaken

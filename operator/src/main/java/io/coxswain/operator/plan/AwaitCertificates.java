@@ -16,11 +16,11 @@ final class AwaitCertificates implements Rule {
 
   @Override
   public Optional<Decision> evaluate(Situation situation) {
-    return of(situation.view());
+    return checkSources(situation.view());
   }
 
-  static Optional<Decision> of(ClusterView view) {
-    return ProvidedCertificates.problem(view)
+  static Optional<Decision> checkSources(ClusterView view) {
+    return ProvidedCertificates.findProblem(view)
         .map(problem ->
             problem.pending()
                 ? new Decision.Wait(Reason.CERTIFICATE_NOT_ISSUED, problem.message(), RECHECK)

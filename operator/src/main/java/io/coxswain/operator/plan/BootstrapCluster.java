@@ -70,7 +70,7 @@ final class BootstrapCluster implements Rule {
     List<String> missing = Certificates.missingSecrets(view);
     return missing.isEmpty()
         ? Optional.empty()
-        : AwaitCertificates.of(view)
+        : AwaitCertificates.checkSources(view)
             .or(() ->
                 Optional.of(
                     new Decision.Wait(

@@ -100,7 +100,7 @@ public final class Forecast {
       case ManageLimits _ when result.filter(Decision.Act.class::isInstance).isPresent() ->
           addOtherStage("set or remove the limits of users and prefixes, without a restart", "");
       case RaiseFeatureLevel _ ->
-          FeatureLevelSoak.dueLevel(view)
+          FeatureLevelSoak.levelToRaiseTo(view)
               .ifPresent(level ->
                   addOtherStage(
                       "raise the feature level to %d, which rules out a rollback".formatted(level),

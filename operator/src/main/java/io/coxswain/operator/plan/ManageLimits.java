@@ -30,7 +30,7 @@ final class ManageLimits implements Rule {
       return Optional.empty();
     }
     Optional<TenantPlan> plan = TenantPlan.of(view);
-    if (plan.isEmpty() && TenantPlan.isRequested(view)) {
+    if (plan.isEmpty() && TenantPlan.specHasLimits(view)) {
       return Optional.of(
           new Decision.Wait(
               Reason.WAITING_FOR_STORE,
@@ -44,7 +44,7 @@ final class ManageLimits implements Rule {
         .<Decision>map(step ->
             new Decision.Act(step, Reason.CHANGING_LIMITS, TenantPlan.describe(step.change())))
         .or(() ->
-            plan.flatMap(TenantPlan::problem)
+            plan.flatMap(TenantPlan::describeConflicts)
                 .map(problem -> new Decision.Blocked(Reason.LIMITS_CONFLICT, problem)));
   }
 }

@@ -35,10 +35,10 @@ final class ManageUsers implements Rule {
             .map(Step.ChangeUsers::new)
             .min(Comparator.comparing(step -> Refusals.isBackingOff(view, step)))
             .map(step -> new Decision.Act(step, Reason.CHANGING_USERS, step.task().text()));
-    return next.or(() -> plan.flatMap(found -> blocker(view, found)));
+    return next.or(() -> plan.flatMap(found -> checkBlocked(view, found)));
   }
 
-  private static Optional<Decision> blocker(ClusterView view, UserPlan plan) {
+  private static Optional<Decision> checkBlocked(ClusterView view, UserPlan plan) {
     List<String> unusable = ProvidedPasswords.problems(view);
     if (!unusable.isEmpty()) {
       return Optional.of(

@@ -26,7 +26,7 @@ import io.coxswain.operator.site.PublishPeerUrls;
 import io.coxswain.operator.site.RegisterSite;
 import io.coxswain.operator.site.StopAtSiteConflict;
 import io.coxswain.operator.site.Turns;
-import io.coxswain.operator.task.CarryOutTask;
+import io.coxswain.operator.task.StoreTaskRule;
 import io.coxswain.operator.task.SucceededTasks;
 import io.coxswain.operator.view.ClusterView;
 import java.util.List;
@@ -53,7 +53,7 @@ public class Planner {
           new FinishRemoval(),
           new TendLearner(),
           new ReplaceLostMember(),
-          new CarryOutTask(),
+          new StoreTaskRule(),
           new SucceededTasks(),
           new TuneTiming(),
           new AwaitCertificates(),
@@ -95,19 +95,19 @@ public class Planner {
       return List.of();
     }
     Situation situation = Situation.of(view, settings, refused);
-    // Only CarryOutTask and the rules that stop later rules can delay a task, so only their waits
+    // Only StoreTaskRule and the rules that stop later rules can delay a task, so only their waits
     // appear in the task's status.
     Decision reported =
         RULES.stream()
-            .filter(rule -> rule.stopsLaterRules() || rule instanceof CarryOutTask)
-            .flatMap(rule -> evaluateGuarded(rule, situation).stream())
+            .filter(rule -> rule.stopsLaterRules() || rule instanceof StoreTaskRule)
+            .flatMap(rule -> evaluateWithGuards(rule, situation).stream())
             .findFirst()
             .filter(result -> !(result instanceof Decision.Act))
             .orElse(decision);
-    return CarryOutTask.statuses(situation, reported);
+    return StoreTaskRule.statuses(situation, reported);
   }
 
-  private static Optional<Decision> evaluateGuarded(Rule rule, Situation situation) {
+  private static Optional<Decision> evaluateWithGuards(Rule rule, Situation situation) {
     return rule.evaluate(situation)
         .map(decision ->
             decision instanceof Decision.Act act ? applyGuards(situation, act) : decision);
@@ -117,7 +117,7 @@ public class Planner {
     Optional<Decision> hold = Optional.empty();
     boolean turnAwaited = false;
     for (Rule rule : RULES) {
-      Optional<Decision> result = evaluateGuarded(rule, situation);
+      Optional<Decision> result = evaluateWithGuards(rule, situation);
       if (result.isEmpty()) {
         continue;
       }
@@ -133,7 +133,7 @@ public class Planner {
     }
     Optional<Decision> turn = Turns.planWhenIdle(situation, turnAwaited);
     return turn.filter(Decision.Act.class::isInstance)
-        .orElse(hold.or(() -> turn).orElseGet(() -> idle(situation.view())));
+        .orElse(hold.or(() -> turn).orElseGet(() -> idleDecision(situation.view())));
   }
 
   /// Returns `act` if its step may run now. Otherwise returns the decision for the first obstacle:
@@ -148,10 +148,10 @@ public class Planner {
                 Refusals.isBackingOff(situation.view(), act.step())
                     ? Optional.empty()
                     : Turns.checkBeforeStep(situation, act))
-            .orElseGet(() -> Refusals.unlessBackingOff(situation.view(), act));
+            .orElseGet(() -> Refusals.applyBackoff(situation.view(), act));
   }
 
-  private static Decision idle(ClusterView view) {
+  private static Decision idleDecision(ClusterView view) {
     return new Decision.Converged(
         "%d of %d members, nothing to change"
             .formatted(view.membersByPod().size(), view.spec().wantedReplicas()));

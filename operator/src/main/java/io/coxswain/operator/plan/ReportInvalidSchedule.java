@@ -11,7 +11,7 @@ import java.util.Optional;
 final class ReportInvalidSchedule implements Rule {
   @Override
   public Optional<Decision> evaluate(Situation situation) {
-    return BackupSchedule.problem(situation.view())
+    return BackupSchedule.validationError(situation.view())
         .map(problem -> new Decision.Blocked(Reason.SPEC_INVALID, problem));
   }
 }

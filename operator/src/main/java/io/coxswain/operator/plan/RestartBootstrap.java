@@ -66,13 +66,13 @@ final class RestartBootstrap {
   private static Optional<Decision> deleteUnboundVolume(ClusterView view) {
     Optional<VolumeView> unbound =
         view.volumes().values().stream()
-            .filter(volume -> view.owns(volume) && !volume.bound())
+            .filter(volume -> view.owns(volume) && !volume.isBound())
             .findFirst();
     if (unbound.isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
-        view.pods().isEmpty() && !unbound.get().deleting()
+        view.pods().isEmpty() && !unbound.get().isDeleting()
             ? new Decision.Act(
                 new Step.DeleteVolume(unbound.get()),
                 Reason.BOOTSTRAPPING,

@@ -79,7 +79,7 @@ final class RestoreFirstMember implements Rule {
   private static Optional<Decision> removeSurplusPod(
       ClusterView view, Optional<RestoreStatus> running) {
     boolean hasVolume =
-        Restores.firstMemberVolume(view).filter(volume -> !volume.deleting()).isPresent();
+        Restores.firstMemberVolume(view).filter(volume -> !volume.isDeleting()).isPresent();
     return view.helpers()
         .podsOfKind(AuxiliaryPod.RESTORE)
         .filter(found -> !found.pod().deleting())
@@ -107,7 +107,8 @@ final class RestoreFirstMember implements Rule {
     return view.tasks()
         .map(open ->
             open.stream()
-                .anyMatch(task -> pod.equals(Restores.podName(view, Restores.id(task.uid())))))
+                .anyMatch(task ->
+                    pod.equals(Restores.podName(view, Restores.deriveRestoreId(task.uid())))))
         .orElse(true);
   }
 
@@ -116,7 +117,7 @@ final class RestoreFirstMember implements Rule {
     if (source.isEmpty()) {
       return endRestore(restore, Phase.FAILED, "the restore was cancelled");
     }
-    Optional<AuxiliaryPodView> pod = Staging.pod(view, restore.id());
+    Optional<AuxiliaryPodView> pod = Staging.restorePod(view, restore.id());
     boolean unstaged =
         restore.taskUid() != null && pod.filter(Staging::hasFinishedOnlinePhase).isEmpty();
     if (unstaged
@@ -187,7 +188,7 @@ final class RestoreFirstMember implements Rule {
       return Optional.of(
           stepDecision(new Step.CreateFirstVolume(), "creating the PVC to restore onto"));
     }
-    if (volume.deleting()) {
+    if (volume.isDeleting()) {
       return Optional.of(waitDecision(volume.name() + " is still being deleted"));
     }
     boolean corrected =
@@ -221,7 +222,7 @@ final class RestoreFirstMember implements Rule {
           new Step.DeleteRestorePod(restorePod.pod()), restorePod.message() + "; recreating it");
     }
     return restorePod.pod().running() || restorePod.message().isEmpty()
-        ? waitDecision(Restores.progress(restorePod))
+        ? waitDecision(Restores.describeProgress(restorePod))
         : new Decision.Blocked(
             Reason.RESTORE_FAILING,
             view.spec().startsAsStandby()

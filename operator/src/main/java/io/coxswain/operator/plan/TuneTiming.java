@@ -56,7 +56,7 @@ final class TuneTiming implements Rule {
         || leader.membership().changing()) {
       return Optional.empty();
     }
-    Timing current = leader.timing().millis();
+    Timing current = leader.timing().toMillis();
     Timing wanted =
         new Timing(
             spec.heartbeatMillis(),

@@ -226,7 +226,7 @@ public final class AuxiliaryObjects {
         new AuxiliaryPodBuilder(view, AuxiliaryPod.RESTORE, "backup", "restore");
     Staging.relayAddress(view, storage)
         .ifPresentOrElse(
-            agent -> builder.addRelayedStorage(storage, agent), () -> builder.addStorage(storage));
+            agent -> builder.addStorageViaAgent(storage, agent), () -> builder.addStorage(storage));
     return builder;
   }
 }

@@ -62,7 +62,7 @@ final class AuxiliaryPodBuilder {
           new AffinityBuilder().withNodeAffinity(pod.buildAffinity().getNodeAffinity()).build());
     }
     this.container =
-        StoreContainer.base(view, Objects.requireNonNull(view.status().version()))
+        StoreContainer.baseContainer(view, Objects.requireNonNull(view.status().version()))
             .withName(kind.label())
             .withPorts(StorePorts.port("metrics", AuxiliaryClient.PORT))
             .withEnv(PodSettings.of(view).env())
@@ -132,7 +132,7 @@ final class AuxiliaryPodBuilder {
   }
 
   /// Reads the storage's PVC through the backup agent at this IP address, instead of mounting it.
-  void addRelayedStorage(BackupStorageSpec storage, String agent) {
+  void addStorageViaAgent(BackupStorageSpec storage, String agent) {
     addStorage(
         BackupStorageSpecBuilder.builder()
             .encryptionSecretName(storage.encryptionSecretName())
@@ -204,21 +204,22 @@ final class AuxiliaryPodBuilder {
         .withNewMetadata()
         .withLabels(PodSettings.of(view).auxiliaryPodLabels(kind.selector(view.names())))
         .withAnnotations(
-            PodSettings.of(view).annotations(Map.of(ClusterNames.REVISION_ANNOTATION, revision)))
+            PodSettings.of(view)
+                .mergeAnnotations(Map.of(ClusterNames.REVISION_ANNOTATION, revision)))
         .endMetadata()
         .withSpec(pod.withContainers(container.withArgs(flags.list()).build()).build())
         .build();
   }
 
-  /// Builds a Deployment with one replica, or with none if `runs` is false.
-  Deployment deployment(boolean runs, String revision) {
+  /// Builds a Deployment with one replica, or with none if `running` is false.
+  Deployment deployment(boolean running, String revision) {
     return new DeploymentBuilder()
         .withMetadata(Ownership.metadata(view, kind.objectName(view.names())))
         .editMetadata()
         .addToLabels(kind.selector(view.names()))
         .endMetadata()
         .withNewSpec()
-        .withReplicas(runs ? 1 : 0)
+        .withReplicas(running ? 1 : 0)
         .withRevisionHistoryLimit(0)
         .withNewStrategy()
         .withType("Recreate")

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.coxswain.certificates.CertificateTemplate;
 import io.coxswain.operator.certificate.CertificateProfile;
 import io.coxswain.operator.schema.CertManagerCertificate;
+import io.coxswain.operator.view.CertificatePlane;
 import io.coxswain.operator.view.ClusterView;
-import io.coxswain.operator.view.Plane;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
 
@@ -18,21 +18,22 @@ final class CertManagerCertificates {
   private CertManagerCertificates() {}
 
   /// The Certificate for a port; empty if the port has no `issuerRef`.
-  static Optional<HasMetadata> of(ClusterView view, Plane plane) {
+  static Optional<HasMetadata> of(ClusterView view, CertificatePlane plane) {
     return plane
         .issuer(view.spec())
         .map(issuer -> {
           CertManagerCertificate certificate = new CertManagerCertificate();
-          certificate.setMetadata(Ownership.metadata(view, plane.issuedName(view.names())));
+          certificate.setMetadata(Ownership.metadata(view, plane.certManagerName(view.names())));
           certificate.setSpec(spec(view, plane).set("issuerRef", JSON.valueToTree(issuer)));
           return certificate;
         });
   }
 
   /// The lifetime and key type are left at cert-manager's defaults, which most issuers accept.
-  private static ObjectNode spec(ClusterView view, Plane plane) {
+  private static ObjectNode spec(ClusterView view, CertificatePlane plane) {
     CertificateProfile profile = CertificateProfile.of(view, plane);
-    ObjectNode spec = JSON.createObjectNode().put("secretName", plane.issuedName(view.names()));
+    ObjectNode spec =
+        JSON.createObjectNode().put("secretName", plane.certManagerName(view.names()));
     // Set a subject, because a self-signed certificate would otherwise have an empty issuer name,
     // which Java rejects.
     spec.putObject("subject").putArray("organizations").add(view.names().name());

@@ -37,7 +37,7 @@ public final class ConfigMaps {
   private ConfigMaps() {}
 
   /// The genesis ConfigMap is immutable, so the API server rejects any change to its data.
-  static ConfigMap genesis(ClusterView view, List<String> genesis) {
+  static ConfigMap genesisConfigMap(ClusterView view, List<String> genesis) {
     return new ConfigMapBuilder()
         .withMetadata(Ownership.metadata(view, view.names().genesisConfig()))
         .withImmutable(true)
@@ -63,7 +63,7 @@ public final class ConfigMaps {
   }
 
   /// Parses a genesis ConfigMap.
-  public static GenesisView genesisOf(ConfigMap map) {
+  public static GenesisView parseGenesis(ConfigMap map) {
     return new GenesisView(
         Stream.of(map.getData().getOrDefault(MEMBERS, "").split(",", -1))
             .filter(name -> !name.isBlank())
@@ -76,20 +76,20 @@ public final class ConfigMaps {
   /// joined, and `existing` afterwards. It lists the current or else the last known members,
   /// because a recreated pod must find itself in the list. Returns empty, which keeps the existing
   /// ConfigMap, if no members are known.
-  static Optional<ConfigMap> members(ClusterView view, List<String> genesis) {
+  static Optional<ConfigMap> membersConfigMap(ClusterView view, List<String> genesis) {
     if (!view.bootstrapped() && !view.spec().joinsSites()) {
       // A member that should start from restored or imported data must never bootstrap an empty
       // cluster.
       boolean withData =
           view.spec().bringsData() || Restores.restoreAwaitingActivation(view).isPresent();
-      return Optional.of(members(view, genesis, withData ? "existing" : "new"));
+      return Optional.of(membersConfigMap(view, genesis, withData ? "existing" : "new"));
     }
     if (view.membership().isPresent()) {
-      return Optional.of(members(view, view.membersByPod().keySet(), "existing"));
+      return Optional.of(membersConfigMap(view, view.membersByPod().keySet(), "existing"));
     }
     int remembered = LastKnownList.replicasNeeded(view);
     if (remembered > 0) {
-      return Optional.of(members(view, withJoiningMember(view, remembered), "existing"));
+      return Optional.of(membersConfigMap(view, possibleMemberPods(view, remembered), "existing"));
     }
     boolean exists =
         view.objects().stream()
@@ -102,13 +102,13 @@ public final class ConfigMaps {
     boolean noOpenRecovery = view.status().openRecovery().isEmpty();
     return exists && noOpenRecovery
         ? Optional.empty()
-        : Optional.of(members(view, statefulSetPods(view), "existing"));
+        : Optional.of(membersConfigMap(view, statefulSetPods(view), "existing"));
   }
 
   /// The names of all pods with an ordinal below `pods`, because the last known member list may
   /// lack a member that never started. The pod of a join in progress is included too, because its
   /// member may have been added just before the leader was lost.
-  private static Collection<String> withJoiningMember(ClusterView view, int pods) {
+  private static Collection<String> possibleMemberPods(ClusterView view, int pods) {
     Set<String> names = new TreeSet<>(view.names().pods(pods));
     Optional.ofNullable(view.status().operation())
         .filter(operation -> operation.type() == OperationStatus.Type.ADD_MEMBER)
@@ -116,7 +116,8 @@ public final class ConfigMaps {
     return names;
   }
 
-  private static ConfigMap members(ClusterView view, Collection<String> pods, String state) {
+  private static ConfigMap membersConfigMap(
+      ClusterView view, Collection<String> pods, String state) {
     ClusterNames names = view.names();
     return new ConfigMapBuilder()
         .withMetadata(Ownership.metadata(view, names.membersConfig()))
@@ -124,7 +125,7 @@ public final class ConfigMaps {
             Map.of(
                 INITIAL_CLUSTER, InitialCluster.of(view, pods),
                 INITIAL_CLUSTER_STATE, state,
-                QUORUM_SURVIVORS, survivors(view)))
+                QUORUM_SURVIVORS, survivorsFlagValue(view)))
         .addToData(
             Restores.restoreAwaitingActivation(view)
                 .map(restore -> Map.of(TAKE_STAGED, restore.id()))
@@ -133,7 +134,7 @@ public final class ConfigMaps {
   }
 
   /// The value of the store's `--quorum-survivors` flag.
-  private static String survivors(ClusterView view) {
+  private static String survivorsFlagValue(ClusterView view) {
     return view.status().knownRecoveries().stream()
         .map(recovery -> recovery.lostClusterId() + "=" + recovery.survivor())
         .collect(Collectors.joining(","));

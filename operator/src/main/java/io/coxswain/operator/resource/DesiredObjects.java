@@ -9,12 +9,12 @@ import io.coxswain.operator.assess.volume.RecreatedVolumes;
 import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
+import io.coxswain.operator.view.CertificatePlane;
 import io.coxswain.operator.view.CertificateSources;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.Fingerprint;
 import io.coxswain.operator.view.LeaderView;
 import io.coxswain.operator.view.ObjectView;
-import io.coxswain.operator.view.Plane;
 import io.coxswain.operator.view.RetainedSecret;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
@@ -45,25 +45,25 @@ public record DesiredObjects(
     if (genesis == null || genesis.isEmpty()) {
       return NONE;
     }
-    if (view.specFields().anyPruned()) {
+    if (view.specFields().hasPrunedFields()) {
       // Write only the peer Service, whose annotation records the pruned fields. This is safe,
       // because the rest of that Service does not depend on the spec.
       return new DesiredObjects(
-          objectsToApply(view, List.of(Services.peers(view))), List.of(), List.of());
+          objectsToApply(view, List.of(Services.peerService(view))), List.of(), List.of());
     }
     if (view.spec().changesStopped() || view.unexpectedClusterId().isPresent()) {
-      return view.specProblems().isEmpty() ? retentionOnly(view) : NONE;
+      return view.specProblems().isEmpty() ? retentionUpdates(view) : NONE;
     }
     List<HasMetadata> wanted = new ArrayList<>();
     wanted.add(ServiceAccounts.forMembers(view, settings));
-    wanted.add(Services.peers(view));
+    wanted.add(Services.peerService(view));
     if (view.genesis().isEmpty()) {
-      wanted.add(ConfigMaps.genesis(view, genesis));
+      wanted.add(ConfigMaps.genesisConfigMap(view, genesis));
     }
     find(view, "ConfigMap", view.names().genesisConfig())
         .filter(view::mayAdopt)
         .ifPresent(_ -> wanted.add(ConfigMaps.genesisAdoptionPatch(view)));
-    ConfigMaps.members(view, genesis).ifPresent(wanted::add);
+    ConfigMaps.membersConfigMap(view, genesis).ifPresent(wanted::add);
     List<ObjectView> surplus = new ArrayList<>();
     if (view.specProblems().isEmpty()) {
       addFromSpec(view, settings, wanted, surplus);
@@ -78,18 +78,18 @@ public record DesiredObjects(
       if (voters.isPresent()) {
         DisruptionBudgets.forVoters(view, voters.getAsInt()).ifPresent(wanted::add);
       }
-      surplusBudget(view, voters).ifPresent(surplus::add);
+      surplusPdb(view, voters).ifPresent(surplus::add);
     }
-    return new DesiredObjects(objectsToApply(view, wanted), surplus, marks(view));
+    return new DesiredObjects(objectsToApply(view, wanted), surplus, pendingVolumeMarks(view));
   }
 
   /// Updates only the retention of PVCs and Secrets. A paused cluster can still be deleted, and
   /// they must then be kept or deleted together.
-  private static DesiredObjects retentionOnly(ClusterView view) {
+  private static DesiredObjects retentionUpdates(ClusterView view) {
     return new DesiredObjects(
-        List.copyOf(Secrets.withNewRetention(view)),
+        List.copyOf(Secrets.retentionUpdates(view)),
         List.of(),
-        marks(view).stream()
+        pendingVolumeMarks(view).stream()
             .filter(mark ->
                 view.unexpectedClusterId().isEmpty()
                     && mark.deletedWithCluster() != mark.volume().deletedWithCluster())
@@ -105,7 +105,7 @@ public record DesiredObjects(
 
   private static void addFromSpec(
       ClusterView view, PlanSettings settings, List<HasMetadata> wanted, List<ObjectView> surplus) {
-    wanted.add(Services.client(view));
+    wanted.add(Services.clientService(view));
     wanted.addAll(Secrets.of(view));
     if (view.status().version() != null) {
       wanted.addAll(AuxiliaryObjects.of(view));
@@ -122,13 +122,15 @@ public record DesiredObjects(
         findOwned(view, "NetworkPolicy", name).ifPresent(surplus::add);
       }
     }
-    for (Plane plane : Plane.values()) {
+    for (CertificatePlane plane : CertificatePlane.values()) {
       CertManagerCertificates.of(view, plane)
           .ifPresentOrElse(
               wanted::add,
               () ->
                   findOwned(
-                          view, CertificateSources.CERTIFICATE_KIND, plane.issuedName(view.names()))
+                          view,
+                          CertificateSources.CERTIFICATE_KIND,
+                          plane.certManagerName(view.names()))
                       .ifPresent(surplus::add));
     }
   }
@@ -154,7 +156,7 @@ public record DesiredObjects(
     return object.resourceVersion().equals(view.memory().applied().get(object.key()));
   }
 
-  private static Optional<ObjectView> surplusBudget(ClusterView view, OptionalInt voters) {
+  private static Optional<ObjectView> surplusPdb(ClusterView view, OptionalInt voters) {
     if (voters.isEmpty() || voters.getAsInt() > 1) {
       return Optional.empty();
     }
@@ -172,14 +174,14 @@ public record DesiredObjects(
         .findFirst();
   }
 
-  private static List<VolumeMark> marks(ClusterView view) {
+  private static List<VolumeMark> pendingVolumeMarks(ClusterView view) {
     if (!view.bootstrapped()) {
       return List.of();
     }
     boolean leaderless = view.confirmedLeader().isEmpty();
     String clusterId = view.status().clusterId();
     if (leaderless && clusterId != null && Restores.restoreAwaitingActivation(view).isPresent()) {
-      return marksAfterRestore(view, MemberId.parse(clusterId));
+      return volumeMarksAfterRestore(view, MemberId.parse(clusterId));
     }
     return membershipSource(view).stream()
         .flatMap(report ->
@@ -195,9 +197,9 @@ public record DesiredObjects(
   /// Annotates the other members' unannotated PVCs with the old cluster ID. A member may have
   /// written to its PVC just before a restore stopped it. That PVC would otherwise look unused, and
   /// the next member would fail to join from it.
-  private static List<VolumeMark> marksAfterRestore(ClusterView view, MemberId oldCluster) {
+  private static List<VolumeMark> volumeMarksAfterRestore(ClusterView view, MemberId oldCluster) {
     return view.volumes().values().stream()
-        .filter(volume -> view.owns(volume) && volume.bound() && !volume.deleting())
+        .filter(volume -> view.owns(volume) && volume.isBound() && !volume.isDeleting())
         .filter(volume -> volume.memberId().isEmpty() && !volume.pod().equals(view.names().pod(0)))
         .map(volume ->
             new VolumeMark(
@@ -221,9 +223,9 @@ public record DesiredObjects(
       ClusterView view, MemberId clusterId, MemberReport.Listed member) {
     return view.podOf(member)
         .flatMap(pod -> Optional.ofNullable(view.volumes().get(view.names().volume(pod))))
-        .filter(volume -> view.owns(volume) && volume.bound())
+        .filter(volume -> view.owns(volume) && volume.isBound())
         .filter(volume ->
-            !volume.deleting() && !RecreatedVolumes.isRecreatedAndEmpty(view, volume.pod()))
+            !volume.isDeleting() && !RecreatedVolumes.isRecreatedAndEmpty(view, volume.pod()))
         .map(volume ->
             new VolumeMark(
                 volume,

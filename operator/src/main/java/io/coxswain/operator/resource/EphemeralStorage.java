@@ -29,7 +29,8 @@ public final class EphemeralStorage {
   /// the spec configures scratch space or ephemeral storage.
   static Deployment withRequiredSize(ClusterView view, Deployment agent) {
     PodTemplateSpec pod = agent.getSpec().getTemplate();
-    if (!ScratchVolumes.usesWritableLayer(pod.getSpec()) || !amounts(pod).equals(Amounts.NONE)) {
+    if (!ScratchVolumes.usesWritableLayer(pod.getSpec())
+        || !requestAndLimit(pod).equals(Amounts.NONE)) {
       return agent;
     }
     long need = 3 * Math.ceilDiv(WantedSpace.specQuotaBytes(view), 1 << 20) + BUFFER_MEBIBYTES;
@@ -80,7 +81,7 @@ public final class EphemeralStorage {
     private static final Amounts NONE = new Amounts(Optional.empty(), Optional.empty());
   }
 
-  public static Amounts amounts(PodTemplateSpec pod) {
+  public static Amounts requestAndLimit(PodTemplateSpec pod) {
     Optional<ResourceRequirements> resources =
         pod.getSpec().getContainers().stream().findFirst().map(Container::getResources);
     return new Amounts(

@@ -20,7 +20,7 @@ public final class Ownership {
   /// Tells the observer how to read the applied hash and the genesis ConfigMap. It is defined here
   /// because the CLI needs it too and cannot load the controller.
   public static final KubernetesObserver.ObjectFormats FORMATS =
-      new KubernetesObserver.ObjectFormats(APPLIED_HASH_ANNOTATION, ConfigMaps::genesisOf);
+      new KubernetesObserver.ObjectFormats(APPLIED_HASH_ANNOTATION, ConfigMaps::parseGenesis);
 
   /// The standard instance label. Argo CD tracks objects by it, and prunes a labelled object that
   /// has no owner and is not in Git.

@@ -41,19 +41,19 @@ final class PodSettings {
   }
 
   /// Merges the user's labels with the operator's, which take precedence.
-  Map<String, String> labels(Map<String, String> own) {
-    return merge(wanted.map(PodSpec::labels).orElse(Map.of()), own);
+  Map<String, String> mergeLabels(Map<String, String> operatorEntries) {
+    return merge(wanted.map(PodSpec::labels).orElse(Map.of()), operatorEntries);
   }
 
   /// The merged labels for an auxiliary pod, without those that select members. With them, the pod
   /// would match the Services and the PDB, or a required anti-affinity would keep it off the
   /// members' nodes.
-  Map<String, String> auxiliaryPodLabels(Map<String, String> own) {
+  Map<String, String> auxiliaryPodLabels(Map<String, String> operatorEntries) {
     Map<String, String> users = new TreeMap<>(wanted.map(PodSpec::labels).orElse(Map.of()));
     Stream.concat(Stream.of(members), antiAffinitySelectors())
         .flatMap(PodSettings::keys)
         .forEach(users::remove);
-    return merge(users, own);
+    return merge(users, operatorEntries);
   }
 
   private Stream<LabelSelector> antiAffinitySelectors() {
@@ -77,13 +77,14 @@ final class PodSettings {
   }
 
   /// Merges the user's annotations with the operator's, which take precedence.
-  Map<String, String> annotations(Map<String, String> own) {
-    return merge(wanted.map(PodSpec::annotations).orElse(Map.of()), own);
+  Map<String, String> mergeAnnotations(Map<String, String> operatorEntries) {
+    return merge(wanted.map(PodSpec::annotations).orElse(Map.of()), operatorEntries);
   }
 
-  private static Map<String, String> merge(Map<String, String> users, Map<String, String> own) {
-    Map<String, String> both = new TreeMap<>(users);
-    both.putAll(own);
+  private static Map<String, String> merge(
+      Map<String, String> userEntries, Map<String, String> operatorEntries) {
+    Map<String, String> both = new TreeMap<>(userEntries);
+    both.putAll(operatorEntries);
     return both;
   }
 

@@ -50,7 +50,8 @@ public final class ScratchVolumes {
       container.editSecurityContext().withReadOnlyRootFilesystem(false).endSecurityContext();
       return;
     }
-    pod.addToVolumes(volume().withEphemeral(claim(scratch.get(), view.spec().storage())).build());
+    pod.addToVolumes(
+        volume().withEphemeral(ephemeralVolume(scratch.get(), view.spec().storage())).build());
     container.addToVolumeMounts(mount());
   }
 
@@ -97,7 +98,7 @@ public final class ScratchVolumes {
     return new VolumeMountBuilder().withName(NAME).withMountPath(PATH).build();
   }
 
-  private static EphemeralVolumeSource claim(ScratchSpec scratch, StorageSpec members) {
+  private static EphemeralVolumeSource ephemeralVolume(ScratchSpec scratch, StorageSpec members) {
     return new EphemeralVolumeSourceBuilder()
         .withNewVolumeClaimTemplate()
         .withNewSpec()

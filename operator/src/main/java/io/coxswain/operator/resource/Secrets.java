@@ -24,11 +24,11 @@ final class Secrets {
   /// The desired Secrets, plus unused ones whose owner reference must change to match
   /// `whenDeleted`.
   static List<Secret> of(ClusterView view) {
-    Map<String, SecretView> desired = Certificates.desired(view);
+    Map<String, SecretView> desired = Certificates.desiredSecrets(view);
     return Stream.concat(
             desired.entrySet().stream()
                 .map(entry -> secret(view, entry.getKey(), entry.getValue())),
-            withNewRetention(view).stream()
+            retentionUpdates(view).stream()
                 .filter(secret -> !desired.containsKey(secret.getMetadata().getName())))
         .toList();
   }
@@ -36,7 +36,7 @@ final class Secrets {
   /// The Secrets whose owner reference must change to match `whenDeleted`, with their data
   /// unchanged. Each carries its resourceVersion, so that the write cannot undo a concurrent
   /// change.
-  static List<Secret> withNewRetention(ClusterView view) {
+  static List<Secret> retentionUpdates(ClusterView view) {
     return view.objects().stream()
         .filter(object -> object.kind().equals("Secret") && view.owns(object))
         .filter(object -> object.orphan() == view.spec().storage().goesWithTheCluster())

@@ -23,7 +23,7 @@ final class Services {
   private Services() {}
 
   /// The client Service, which routes to ready members.
-  static Service client(ClusterView view) {
+  static Service clientService(ClusterView view) {
     ClientServiceSpec wanted = view.spec().wantedClientService();
     return new ServiceBuilder()
         .withMetadata(Ownership.metadata(view, view.names().clientService()))
@@ -60,7 +60,7 @@ final class Services {
 
   /// The headless Service that gives each member a DNS name. It includes unready members, because a
   /// member must reach its peers to become ready.
-  static Service peers(ClusterView view) {
+  static Service peerService(ClusterView view) {
     return new ServiceBuilder()
         .withMetadata(Ownership.metadata(view, view.names().peerService()))
         .editMetadata()

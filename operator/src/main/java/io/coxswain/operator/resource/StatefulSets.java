@@ -92,8 +92,8 @@ public final class StatefulSets {
     PodSettings settings = PodSettings.of(view);
     return new PodTemplateSpecBuilder()
         .withNewMetadata()
-        .withLabels(settings.labels(Ownership.labels(view.names())))
-        .withAnnotations(settings.annotations(annotations))
+        .withLabels(settings.mergeLabels(Ownership.labels(view.names())))
+        .withAnnotations(settings.mergeAnnotations(annotations))
         .endMetadata()
         .withSpec(pod)
         .build();

@@ -54,7 +54,7 @@ final class StoreContainer {
   private StoreContainer() {}
 
   static Container of(ClusterView view, VersionStatus version, StorePorts ports) {
-    return base(view, version)
+    return baseContainer(view, version)
         .withName(OwnContainer.STORE)
         .withArgs(arguments(view, ports))
         .withEnv(environment(view))
@@ -73,7 +73,7 @@ final class StoreContainer {
   }
 
   /// The settings shared by the store container and the containers of auxiliary pods.
-  static ContainerBuilder base(ClusterView view, VersionStatus version) {
+  static ContainerBuilder baseContainer(ClusterView view, VersionStatus version) {
     return new ContainerBuilder()
         .withImage(version.image())
         .withImagePullPolicy(pullPolicy(view.spec().image()))
@@ -110,7 +110,7 @@ final class StoreContainer {
     arguments.add("--data-dir=" + DATA_DIR);
     arguments.addAll(ports.arguments(view.names().host("$(POD_NAME)")));
     arguments.add("--initial-cluster-token=" + view.uid());
-    arguments.add("--quota-backend-bytes=" + WantedSpace.startQuotaBytes(view));
+    arguments.add("--quota-backend-bytes=" + WantedSpace.startupQuotaBytes(view));
     arguments.add("--auto-compaction-mode=periodic");
     arguments.add("--auto-compaction-retention=" + WantedSpace.retention(view).toSeconds() + "s");
     arguments.addAll(StoreFlags.of(view));

@@ -82,13 +82,13 @@ record StorePorts(
     return String.join(",", urls);
   }
 
-  private static List<String> tlsFlags(String side, String mount) {
+  private static List<String> tlsFlags(String flagPrefix, String mount) {
     String directory = MOUNTS + mount + "/";
     return List.of(
-        "--%scert-file=%s".formatted(side, directory + SecretView.CERTIFICATE),
-        "--%skey-file=%s".formatted(side, directory + SecretView.KEY),
-        "--%strusted-ca-file=%s".formatted(side, directory + SecretView.TRUSTED),
-        "--%sclient-cert-auth=true".formatted(side));
+        "--%scert-file=%s".formatted(flagPrefix, directory + SecretView.CERTIFICATE),
+        "--%skey-file=%s".formatted(flagPrefix, directory + SecretView.KEY),
+        "--%strusted-ca-file=%s".formatted(flagPrefix, directory + SecretView.TRUSTED),
+        "--%sclient-cert-auth=true".formatted(flagPrefix));
   }
 
   List<ContainerPort> ports() {

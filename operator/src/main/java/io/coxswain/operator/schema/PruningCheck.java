@@ -28,7 +28,7 @@ public final class PruningCheck {
     long generation = Objects.requireNonNullElse(cluster.getMetadata().getGeneration(), 0L);
     JsonNode spec = StoreClusterReader.copyObject(cluster.getSpec());
     Set<String> used = new TreeSet<>();
-    collectUsed("spec", SPEC, spec, used);
+    collectUsedFields("spec", SPEC, spec, used);
     Supplier<List<String>> unknown = Suppliers.memoize(unknownFields::get);
     Stream<String> newlyPruned =
         recorded.used().stream()
@@ -45,17 +45,17 @@ public final class PruningCheck {
         Stream.concat(stillPruned, newlyPruned).distinct().sorted().toList());
   }
 
-  private static void collectUsed(
+  private static void collectUsedFields(
       String path, JSONSchemaProps schema, JsonNode value, Set<String> used) {
     if (schema.getItems() != null) {
-      value.forEach(item -> collectUsed(path, schema.getItems().getSchema(), item, used));
+      value.forEach(item -> collectUsedFields(path, schema.getItems().getSchema(), item, used));
     }
     schema
         .getProperties()
         .forEach((name, field) -> {
           if (value.hasNonNull(name) && !isDefault(field, value.get(name))) {
             used.add(path + "." + name);
-            collectUsed(path + "." + name, field, value.get(name), used);
+            collectUsedFields(path + "." + name, field, value.get(name), used);
           }
         });
   }

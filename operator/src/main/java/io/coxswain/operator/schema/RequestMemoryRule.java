@@ -37,6 +37,6 @@ final class RequestMemoryRule {
   private static Optional<BigDecimal> memory(Optional<PodSpec.Amounts> amounts) {
     return amounts
         .map(PodSpec.Amounts::memory)
-        .flatMap(memory -> Quantities.amount(memory.toString()));
+        .flatMap(memory -> Quantities.parseAmount(memory.toString()));
   }
 }

@@ -107,7 +107,7 @@ final class SchemaCheck {
     if (Boolean.TRUE.equals(schema.getXKubernetesIntOrString())) {
       // Every int-or-string field in Coxswain's CRDs is a quantity.
       return errorUnless(
-          value.isNumber() || Quantities.amount(value.asText("")).isPresent(),
+          value.isNumber() || Quantities.parseAmount(value.asText("")).isPresent(),
           "a quantity such as 500m, 2 or 1.5Gi, or be omitted");
     }
     return switch (schema.getType()) {

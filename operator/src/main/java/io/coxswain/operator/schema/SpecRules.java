@@ -5,7 +5,7 @@ import io.coxswain.crd.v1alpha1.PodSpec;
 import io.coxswain.crd.v1alpha1.SiteSpec;
 import io.coxswain.crd.v1alpha1.StoreClusterSpec;
 import io.coxswain.crd.v1alpha1.TimingSpec;
-import io.coxswain.operator.view.Plane;
+import io.coxswain.operator.view.CertificatePlane;
 import io.coxswain.operator.view.Quantities;
 import io.coxswain.operator.view.SiteUrls;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -52,7 +52,7 @@ final class SpecRules {
     if (variables(spec).anyMatch(SpecRules::isReserved)) {
       violations.add(Messages.RESERVED_VARIABLE);
     }
-    if (Stream.of(Plane.values())
+    if (Stream.of(CertificatePlane.values())
         .flatMap(plane -> plane.source(spec).stream())
         .anyMatch(source -> (source.issuerRef() == null) == (source.secretName() == null))) {
       violations.add(Messages.CERTIFICATE_SOURCE);
@@ -97,7 +97,7 @@ final class SpecRules {
   }
 
   private static boolean isPositive(String quantity) {
-    return Quantities.amount(quantity).filter(amount -> amount.signum() > 0).isPresent();
+    return Quantities.parseAmount(quantity).filter(amount -> amount.signum() > 0).isPresent();
   }
 
   private static boolean exceedsLimit(PodSpec.Resources resources) {
@@ -117,6 +117,6 @@ final class SpecRules {
   }
 
   private static Optional<BigDecimal> amount(@Nullable Quantity quantity) {
-    return Optional.ofNullable(quantity).flatMap(given -> Quantities.amount(given.toString()));
+    return Optional.ofNullable(quantity).flatMap(given -> Quantities.parseAmount(given.toString()));
   }
 }

@@ -33,7 +33,7 @@ public final class StoreClusterReader {
   /// @param problems one message per violation; empty if the spec is valid
   public record Reading(StoreClusterSpec spec, List<String> problems) {}
 
-  public static Reading spec(@Nullable JsonNode raw) {
+  public static Reading parseSpec(@Nullable JsonNode raw) {
     ObjectNode json = copyObject(raw);
     List<String> problems = new ArrayList<>(SchemaCheck.prune(SchemaCheck.CLUSTER, "spec", json));
     JsonNode site = json.path("site");
@@ -65,7 +65,7 @@ public final class StoreClusterReader {
   /// Parses a status and drops its invalid parts, which the operator rebuilds by observing the
   /// cluster. If anything is dropped, `observedGeneration` is cleared so that the status is
   /// rewritten.
-  public static StatusReading status(ClusterNames names, @Nullable JsonNode raw) {
+  public static StatusReading parseStatus(ClusterNames names, @Nullable JsonNode raw) {
     ObjectNode json = copyObject(raw);
     List<String> dropped = StatusCheck.prune(names, json);
     if (!dropped.isEmpty()) {

@@ -27,9 +27,9 @@ public final class StoreTaskReader {
   public static TaskView view(UntypedStoreTask task) {
     ObjectMeta metadata = task.getMetadata();
     List<String> problems = new ArrayList<>();
-    StoreTaskSpec spec = spec(task.getSpec(), problems);
+    StoreTaskSpec spec = parseSpec(task.getSpec(), problems);
     // An invalid status is also a problem, because the task's progress is then unknown.
-    StoreTaskStatus status = status(task.getStatus(), problems);
+    StoreTaskStatus status = parseStatus(task.getStatus(), problems);
     return new TaskView(
         metadata.getNamespace(),
         metadata.getName(),
@@ -47,7 +47,7 @@ public final class StoreTaskReader {
         status);
   }
 
-  private static StoreTaskSpec spec(@Nullable JsonNode raw, List<String> problems) {
+  private static StoreTaskSpec parseSpec(@Nullable JsonNode raw, List<String> problems) {
     ObjectNode json = StoreClusterReader.copyObject(raw);
     problems.addAll(SchemaCheck.prune(SchemaCheck.TASK, "spec", json));
     try {
@@ -62,7 +62,7 @@ public final class StoreTaskReader {
     }
   }
 
-  private static StoreTaskStatus status(@Nullable JsonNode raw, List<String> problems) {
+  private static StoreTaskStatus parseStatus(@Nullable JsonNode raw, List<String> problems) {
     ObjectNode json = StoreClusterReader.copyObject(raw);
     problems.addAll(SchemaCheck.prune(SchemaCheck.TASK, "status", json));
     try {

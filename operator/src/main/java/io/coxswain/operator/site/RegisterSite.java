@@ -36,7 +36,7 @@ public final class RegisterSite implements Rule {
     Optional<SiteRecord> record = Sites.confirmedRecord(view);
     if (record.isPresent() && !Sites.isRegistered(view)) {
       return reasonToWait(view, record.get())
-          .or(() -> Optional.of("registering site " + Sites.name(view)));
+          .or(() -> Optional.of("registering site " + Sites.localSiteName(view)));
     }
     if (!view.spec().joinsSites() || !Sites.localMembers(view).isEmpty() || view.bootstrapped()) {
       return Optional.empty();
@@ -91,7 +91,7 @@ public final class RegisterSite implements Rule {
           "waiting for the operator of the first site to register it; check its StoreCluster");
     }
     return view.membersByPod().entrySet().stream()
-        .filter(member -> !member.getValue().isInSite(Sites.name(view)))
+        .filter(member -> !member.getValue().isInSite(Sites.localSiteName(view)))
         .findFirst()
         .map(member ->
             "waiting for %s to start with the flags of spec.site".formatted(member.getKey()))
@@ -102,7 +102,7 @@ public final class RegisterSite implements Rule {
     if (reasonToWait(view, record).isPresent()) {
       return Optional.empty();
     }
-    String name = Sites.name(view);
+    String name = Sites.localSiteName(view);
     RegisteredSite.Builder entry =
         record.site(name).orElse(RegisteredSite.getDefaultInstance()).toBuilder()
             .setName(name)

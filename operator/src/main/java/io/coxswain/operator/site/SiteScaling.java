@@ -29,7 +29,7 @@ public final class SiteScaling {
         .filter(MemberReport.Listed::learner)
         .findFirst()
         .filter(_ -> Sites.isRegistered(view))
-        .map(learner -> awaitOrRemove(situation, learner, pod))
+        .map(learner -> awaitOrRemoveLearner(situation, learner, pod))
         .or(() -> RegisterSite.pendingReason(view).map(RegisterSite::waitDecision))
         .or(() ->
             SiteSkew.joinRefusal(view)
@@ -39,7 +39,7 @@ public final class SiteScaling {
   /// Waits for another site's learner, because a cluster allows only one. That site's operator
   /// should remove an inactive learner after the join deadline. After twice that time, this
   /// operator assumes that the other is down and removes the learner itself.
-  private static Decision awaitOrRemove(
+  private static Decision awaitOrRemoveLearner(
       Situation situation, MemberReport.Listed learner, String pod) {
     ClusterView view = situation.view();
     long since =
@@ -49,20 +49,20 @@ public final class SiteScaling {
     return view.upMillis() - since > 2 * situation.settings().joinDeadline().toMillis()
         ? new Decision.Act(
             new Step.RemoveMember(
-                learner.label(), learner.memberId(), view.membership().orElseThrow().index()),
+                learner.nameOrId(), learner.memberId(), view.membership().orElseThrow().index()),
             Reason.DEADLINE_EXCEEDED,
             "removing the abandoned learner (%s), which keeps %s from joining"
-                .formatted(Health.describe(learner), pod))
+                .formatted(Health.describeNonLocal(learner), pod))
         : new Decision.Wait(
             Reason.SCALING_OUT,
             "%s is added when the learner of another site (%s) has joined"
-                .formatted(pod, Health.describe(learner)),
+                .formatted(pod, Health.describeNonLocal(learner)),
             RECHECK);
   }
 
   /// Why `spec.site.leave` cannot be carried out; empty if it can, or is not set.
   public static Optional<Decision> checkBeforeRemoving(ClusterView view) {
-    if (!view.siteLeaves()) {
+    if (!view.isSiteLeaving()) {
       return Optional.empty();
     }
     if (view.nonLocalMembers().stream().noneMatch(MemberReport.Listed::canLead)) {

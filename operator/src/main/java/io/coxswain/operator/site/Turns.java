@@ -86,7 +86,7 @@ public final class Turns {
     }
     Optional<String> drain = drainPurpose(view);
     Optional<Turn> own =
-        Sites.currentTurn(view).filter(turn -> turn.getSite().equals(Sites.name(view)));
+        Sites.currentTurn(view).filter(turn -> turn.getSite().equals(Sites.localSiteName(view)));
     if (own.isEmpty()) {
       return drain.map(purpose -> requestTurn(view, purpose));
     }
@@ -126,7 +126,7 @@ public final class Turns {
     }
     Turn turn = last.get();
     boolean running = Sites.currentTurn(view).isPresent();
-    if (turn.getSite().equals(Sites.name(view))
+    if (turn.getSite().equals(Sites.localSiteName(view))
         && (running || (turn.getContended() && !hasLasted(view, turn, YIELD)))) {
       return waitDecision("waiting for this site's next turn before " + purpose);
     }
@@ -138,7 +138,7 @@ public final class Turns {
           ? waitDecision(message)
           : planTurnUpdate(view, turn.toBuilder().setContended(true).build(), message);
     }
-    Turn next = Turn.newBuilder().setSite(Sites.name(view)).setPurpose(purpose).build();
+    Turn next = Turn.newBuilder().setSite(Sites.localSiteName(view)).setPurpose(purpose).build();
     return planTurnUpdate(
         view, withState(view, next, Turn.State.OPEN), "taking this site's turn before " + purpose);
   }
@@ -181,7 +181,7 @@ public final class Turns {
   }
 
   private static Decision planTurnUpdate(ClusterView view, Turn turn, String message) {
-    return Refusals.unlessBackingOff(
+    return Refusals.applyBackoff(
         view,
         new Decision.Act(
             new Step.UpdateSites("turn", Sites.confirmedRecord(view).orElseThrow().with(turn)),

@@ -32,11 +32,11 @@ public final class BootstrapGate {
         || view.spec().startsAsStandby()
         || view.hasFormed()
         || !view.pods().isEmpty()
-        || !Standbys.checksRemote(view)) {
+        || !Standbys.supportsRemoteCheck(view)) {
       return Optional.empty();
     }
     BootstrapVerdict verdict =
-        Standbys.report(view)
+        Standbys.replicatorReport(view)
             .map(ReplicatorReport::getBootstrap)
             .orElse(BootstrapVerdict.NOT_ASKED);
     if (verdict == BootstrapVerdict.REMOTE_EMPTY) {

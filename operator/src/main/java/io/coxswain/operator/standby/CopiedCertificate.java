@@ -25,7 +25,7 @@ public final class CopiedCertificate {
   }
 
   private static Optional<String> remoteWarning(ClusterView view) {
-    return Standbys.report(view)
+    return Standbys.replicatorReport(view)
         .map(report -> report.getRemote().getSite().getCertificateExpirySeconds())
         .filter(seconds -> seconds != 0)
         .map(Instant::ofEpochSecond)

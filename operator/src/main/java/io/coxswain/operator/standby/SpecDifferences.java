@@ -21,7 +21,7 @@ public final class SpecDifferences {
 
   /// Whether the spec differs, if the replicator has to be told; empty if its report is correct.
   public static Optional<Boolean> updateForReplicator(ClusterView view) {
-    return Standbys.report(view)
+    return Standbys.replicatorReport(view)
         .filter(report -> report.hasSite() && areKnown(view))
         .flatMap(report -> {
           boolean differs = Standbys.rejectsWrites(view) && describe(view).isPresent();

@@ -113,7 +113,7 @@ final class AvailableCheck implements ConditionCheck {
           "%s is the leader; %d of %d voters are healthy"
               .formatted(leader.get().pod(), health.healthyCount(), health.voterCount()));
     }
-    if (CleanStarts.isPlannedOutage(view)) {
+    if (PlannedStarts.isPlannedOutage(view)) {
       return Finding.ofFalse(
           Reason.MEMBERS_STARTING,
           "the members are starting after a planned stop and have no leader yet");
@@ -121,7 +121,7 @@ final class AvailableCheck implements ConditionCheck {
     // Tolerate one observation without a leader, which may be a lost packet or a leader transfer.
     return view.memory().leaderMissed()
         ? checkWithoutLeader(view)
-        : previousIfTrue(view).orElseGet(() -> checkWithoutLeader(view));
+        : previousFindingIfAvailable(view).orElseGet(() -> checkWithoutLeader(view));
   }
 
   /// Whether this site serves clients but has no healthy voter. A tie-breaker or a leaving site has
@@ -133,7 +133,7 @@ final class AvailableCheck implements ConditionCheck {
         && health.healthyCount() == health.healthyNonLocalCount(view);
   }
 
-  private Optional<Finding> previousIfTrue(ClusterView view) {
+  private Optional<Finding> previousFindingIfAvailable(ClusterView view) {
     return Optional.ofNullable(view.status().conditions()).orElse(List.of()).stream()
         .filter(condition -> condition.type().equals(type()) && condition.status().equals("True"))
         .map(condition -> Finding.ofTrue(Reason.QUORUM_HEALTHY, condition.message()))
@@ -142,7 +142,7 @@ final class AvailableCheck implements ConditionCheck {
 
   private static String describeMissingMembers(ClusterView view) {
     return view.podBlockers().isEmpty()
-        ? UnresponsiveMembers.of(view)
+        ? UnresponsiveMembers.describeAll(view)
             .map(silent -> "not responding: " + silent)
             .orElse("see the condition Progressing")
         : Finding.describePodBlockers(view.podBlockers());
@@ -203,7 +203,7 @@ final class AvailableCheck implements ConditionCheck {
       return Finding.ofFalse(
           Reason.QUORUM_LOST,
           "members exit with APPLY_FAILED at Raft log entry %d, and new volumes would not help; do not delete any PVC, and follow docs/runbooks/apply-failed.md with failedEntry: %s"
-              .formatted(failed.get().index(), FailedEntries.yaml(failed.get())));
+              .formatted(failed.get().index(), FailedEntries.toYaml(failed.get())));
     }
     if (responding < QuorumMath.quorum(voters)) {
       Optional<String> newer = NewerFormat.describe(view);
@@ -217,7 +217,7 @@ final class AvailableCheck implements ConditionCheck {
                   responding,
                   voters,
                   QuorumMath.quorum(voters),
-                  UnresponsiveMembers.of(view)
+                  UnresponsiveMembers.describeAll(view)
                       .map(AvailableCheck::truncateMemberList)
                       .orElse("the other members"),
                   recoveryAdvice(view, responding)));
@@ -228,7 +228,7 @@ final class AvailableCheck implements ConditionCheck {
             .formatted(
                 responding,
                 voters,
-                UnresponsiveMembers.of(view)
+                UnresponsiveMembers.describeAll(view)
                     .map(silent -> "; not responding: " + silent)
                     .orElse(""),
                 new PartialFailures(view).describeCauses()));

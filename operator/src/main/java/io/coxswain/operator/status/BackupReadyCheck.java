@@ -34,8 +34,8 @@ public final class BackupReadyCheck implements ConditionCheck {
   }
 
   /// Why no snapshot can be taken; the empty string if no problem is known.
-  public static String problem(ClusterView view) {
-    return Backups.report(view).filter(report -> report.getProblemsCount() == 0).isPresent()
+  public static String describeProblem(ClusterView view) {
+    return Backups.agentReport(view).filter(report -> report.getProblemsCount() == 0).isPresent()
         ? ""
         : Conditions.truncate(of(view).message());
   }
@@ -51,7 +51,8 @@ public final class BackupReadyCheck implements ConditionCheck {
     }
     return Backups.suspensionReason(view)
         .map(why -> Finding.ofFalse(Reason.BACKUP_PENDING, why))
-        .or(() -> Backups.report(view).map(report -> appendRecentEviction(view, of(spec, report))))
+        .or(() ->
+            Backups.agentReport(view).map(report -> appendRecentEviction(view, of(spec, report))))
         .orElseGet(() -> checkUnresponsiveAgent(view));
   }
 

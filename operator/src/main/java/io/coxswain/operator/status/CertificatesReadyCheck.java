@@ -8,8 +8,8 @@ import io.coxswain.operator.certificate.Certificates;
 import io.coxswain.operator.certificate.ProvidedCertificates;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.standby.CopiedCertificate;
+import io.coxswain.operator.view.CertificatePlane;
 import io.coxswain.operator.view.ClusterView;
-import io.coxswain.operator.view.Plane;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
@@ -40,7 +40,7 @@ final class CertificatesReadyCheck implements ConditionCheck {
                   "spec.tls is not set: traffic is not encrypted, and anyone who can reach port"
                       + " 2379 can connect"));
     }
-    return ProvidedCertificates.problem(view)
+    return ProvidedCertificates.findProblem(view)
         .map(problem ->
             Finding.ofFalse(
                 problem.pending() ? Reason.CERTIFICATE_NOT_ISSUED : Reason.CERTIFICATE_UNUSABLE,
@@ -56,7 +56,7 @@ final class CertificatesReadyCheck implements ConditionCheck {
           Reason.CERTIFICATES_PENDING,
           "waiting for these Secrets to be created: " + String.join(", ", missing));
     }
-    for (Plane plane : Plane.values()) {
+    for (CertificatePlane plane : CertificatePlane.values()) {
       if (Certificates.renewalIsOverdue(view, plane)) {
         return Finding.ofFalse(
             Reason.CERTIFICATE_EXPIRING,
@@ -107,7 +107,7 @@ final class CertificatesReadyCheck implements ConditionCheck {
     }
     String userProvided =
         Stream.concat(
-                Stream.of(Plane.values())
+                Stream.of(CertificatePlane.values())
                     .flatMap(plane ->
                         plane.source(view.spec()).map(CertificateSourceSpec::secretName).stream()),
                 Stream.ofNullable(view.spec().standby()).map(StandbySpec::credentialsSecretName))

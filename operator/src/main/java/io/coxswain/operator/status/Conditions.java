@@ -84,7 +84,7 @@ final class Conditions {
   }
 
   /// The previous conditions, with some of them replaced.
-  static List<Condition> replaceInPrevious(
+  static List<Condition> mergeWithPrevious(
       ClusterView view, SequencedMap<String, Finding> findings) {
     return Stream.concat(
             Optional.ofNullable(view.status().conditions()).orElse(List.of()).stream()

@@ -24,9 +24,9 @@ final class CrashLoops {
   private CrashLoops() {}
 
   /// The value of `Degraded` if a member is in a crash loop.
-  static Optional<Finding> finding(ClusterView view) {
+  static Optional<Finding> degradedFinding(ClusterView view) {
     String loops =
-        of(view).stream()
+        crashLoopingPods(view).stream()
             .map(pod ->
                 "%s is in a crash loop (see kubectl logs %s -n %s -c store --previous); its container terminated with %s"
                     .formatted(
@@ -43,10 +43,10 @@ final class CrashLoops {
   /// Whether so many voters are crash-looping that the rest cannot form a quorum.
   static boolean arePreventingQuorum(ClusterView view) {
     int voters = Optional.ofNullable(view.status().votingMembers()).orElse(view.pods().size());
-    return voters - of(view).size() < QuorumMath.quorum(voters);
+    return voters - crashLoopingPods(view).size() < QuorumMath.quorum(voters);
   }
 
-  private static List<PodView> of(ClusterView view) {
+  private static List<PodView> crashLoopingPods(ClusterView view) {
     Collection<String> members = podsToCheck(view);
     // A crash loop stays reported although the container runs briefly at each restart.
     boolean known = PreviousCondition.of(view, "Degraded").hasReason(Reason.MEMBER_CRASH_LOOPING);

@@ -25,7 +25,7 @@ final class DegradedCheck implements ConditionCheck {
     ClusterView view = input.view();
     if (!input.bootstrapped()) {
       return checkFormatTooNew(view)
-          .or(() -> CrashLoops.finding(view))
+          .or(() -> CrashLoops.degradedFinding(view))
           .or(() -> checkBlockedPods(view))
           .orElseGet(() -> Finding.bootstrapping(view));
     }
@@ -35,7 +35,7 @@ final class DegradedCheck implements ConditionCheck {
     return CorruptAlarms.describe(view)
         .map(alarm -> Finding.ofTrue(Reason.CORRUPT, alarm))
         .or(() -> checkFormatTooNew(view))
-        .or(() -> CrashLoops.finding(view))
+        .or(() -> CrashLoops.degradedFinding(view))
         .or(() -> input.health().map(health -> checkWithLeader(view, health)))
         .or(() -> checkBlockedPods(view))
         .orElseGet(() -> checkWithoutLeader(view));
@@ -54,13 +54,13 @@ final class DegradedCheck implements ConditionCheck {
           "these members are not pods of this cluster: %s"
               .formatted(
                   Sites.unmanagedMembers(view).stream()
-                      .map(Health::describe)
+                      .map(Health::describeNonLocal)
                       .collect(Collectors.joining(", "))));
     }
     if (unhealthy.isEmpty()) {
       return checkWithHealthyMembers(view, health);
     }
-    if (CleanStarts.areAllPlanned(view, unhealthy)
+    if (PlannedStarts.areAllPlanned(view, unhealthy)
         && SpaceUse.describeNoSpaceAlarm(view).isEmpty()) {
       return Finding.ofFalse(
           Reason.MEMBERS_STARTING,
@@ -87,13 +87,15 @@ final class DegradedCheck implements ConditionCheck {
   }
 
   private static Finding checkWithoutLeader(ClusterView view) {
-    if (CleanStarts.isPlannedOutage(view)) {
+    if (PlannedStarts.isPlannedOutage(view)) {
       return Finding.ofFalse(Reason.MEMBERS_STARTING, "the members are starting");
     }
     return Finding.unknown(
         Reason.NO_LEADER,
         "member health is unknown because there is no confirmed leader"
-            + UnresponsiveMembers.of(view).map(silent -> "; not responding: " + silent).orElse(""));
+            + UnresponsiveMembers.describeAll(view)
+                .map(silent -> "; not responding: " + silent)
+                .orElse(""));
   }
 
   private static Optional<Finding> checkBlockedPods(ClusterView view) {

@@ -19,7 +19,7 @@ final class HeartbeatHealthyCheck implements ConditionCheck {
   public Finding check(StatusInput input) {
     Optional<MemberReport> source = Timings.sourceReport(input.view());
     Optional<Tuning> tuning = source.flatMap(MemberReport::tuning);
-    List<Tuning.Finding> findings = new PartialFailures(input.view()).mergedWith(tuning);
+    List<Tuning.Finding> findings = new PartialFailures(input.view()).mergeWithDiagnosis(tuning);
     if (!findings.isEmpty() && findings.getFirst().harmful()) {
       Tuning.Finding worst = findings.getFirst();
       return Finding.ofFalse(
@@ -40,7 +40,7 @@ final class HeartbeatHealthyCheck implements ConditionCheck {
             Reason.HEARTBEATS_IN_TIME,
             "the heartbeat interval and election timeout (%s) fit the measured latencies%s"
                 .formatted(
-                    source.orElseThrow().timing().millis(),
+                    source.orElseThrow().timing().toMillis(),
                     PartialFailures.describe("; see status.timing.findings for ", findings)))
         : Finding.unknown(
             Reason.NOT_MEASURED, "not every voter has reported enough measurements yet");

@@ -36,7 +36,7 @@ final class Members {
     names.addAll(listed.keySet());
     if (view.membership().isEmpty()) {
       // Keep the known members even if their pods were deleted.
-      previous(view)
+      previousStatus(view)
           .filter(member -> member.memberId() != null)
           .forEach(member -> names.add(member.name()));
     }
@@ -47,7 +47,7 @@ final class Members {
   private static MemberStatus member(ClusterView view, String name) {
     Optional<PodView> pod = Optional.ofNullable(view.pods().get(name));
     Optional<MemberReport.Listed> listed = Optional.ofNullable(view.membersByPod().get(name));
-    Optional<MemberStatus> before = previous(view, name);
+    Optional<MemberStatus> before = previousStatus(view, name);
     boolean known = view.membership().isPresent();
     Optional<String> id =
         known
@@ -116,11 +116,11 @@ final class Members {
         : MemberStatus.Phase.PENDING;
   }
 
-  private static Optional<MemberStatus> previous(ClusterView view, String name) {
-    return previous(view).filter(member -> member.name().equals(name)).findFirst();
+  private static Optional<MemberStatus> previousStatus(ClusterView view, String name) {
+    return previousStatus(view).filter(member -> member.name().equals(name)).findFirst();
   }
 
-  private static Stream<MemberStatus> previous(ClusterView view) {
+  private static Stream<MemberStatus> previousStatus(ClusterView view) {
     return Optional.ofNullable(view.status().members()).orElse(List.of()).stream();
   }
 

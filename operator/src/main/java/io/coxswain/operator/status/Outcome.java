@@ -30,7 +30,7 @@ public sealed interface Outcome {
   record Retimed(long epoch, Timing timing) implements Outcome {}
 
   /// Why the step failed; empty if it succeeded or there was none.
-  default Optional<String> refusal() {
+  default Optional<String> failureReason() {
     return this instanceof NotDone(String why) ? Optional.of(why) : Optional.empty();
   }
 }

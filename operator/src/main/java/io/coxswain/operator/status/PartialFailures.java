@@ -43,7 +43,7 @@ final class PartialFailures {
   }
 
   /// Merges the health findings with those of the leader's diagnosis, harmful ones first.
-  List<Tuning.Finding> mergedWith(Optional<Tuning> diagnosis) {
+  List<Tuning.Finding> mergeWithDiagnosis(Optional<Tuning> diagnosis) {
     Set<List<String>> seen = new HashSet<>();
     return Stream.of(
             findings.stream().filter(one -> ROOT_CAUSES.contains(one.cause())).toList(),
@@ -87,12 +87,12 @@ final class PartialFailures {
       return List.of();
     }
     if (view.confirmedLeader().isPresent()) {
-      return view.listedReports().toList();
+      return view.memberReports().toList();
     }
     List<MemberReport> local =
         view.pods().keySet().stream().flatMap(pod -> view.report(pod).stream()).toList();
     int voters = Optional.ofNullable(view.status().votingMembers()).orElse(view.pods().size());
-    return QuorumMath.canCommit(voters, local.size()) && !CleanStarts.isPlannedOutage(view)
+    return QuorumMath.canCommit(voters, local.size()) && !PlannedStarts.isPlannedOutage(view)
         ? local
         : List.of();
   }

@@ -52,13 +52,13 @@ final class ReplicationHealthyCheck implements ConditionCheck {
           Reason.REPLICATION_PENDING, "replication starts when the cluster is available");
     }
     if (PreviousCondition.of(view, type()).hasReason(Reason.PRIMARY_NOT_FENCED)
-        && Standbys.report(view).filter(ReplicatorReport::hasLocal).isEmpty()) {
+        && Standbys.replicatorReport(view).filter(ReplicatorReport::hasLocal).isEmpty()) {
       return Finding.ofFalse(
           Reason.PRIMARY_NOT_FENCED,
           "the previous primary is not known to be fenced; " + Standbys.unavailableMessage(view));
     }
-    return Standbys.report(view)
-        .map(report -> of(view, role, report))
+    return Standbys.replicatorReport(view)
+        .map(report -> checkReport(view, role, report))
         .orElseGet(() -> pendingOrFailingFinding(view, Standbys.unavailableMessage(view)));
   }
 
@@ -77,7 +77,7 @@ final class ReplicationHealthyCheck implements ConditionCheck {
                 : Finding.unknown(found.conditionReason(), found.text()));
       }
     }
-    Optional<ReplicatorReport> report = Standbys.report(view);
+    Optional<ReplicatorReport> report = Standbys.replicatorReport(view);
     boolean responded =
         report.filter(ReplicatorReport::hasRemote).isPresent() || Standbys.rejectsWrites(view);
     if (responded || !(gated || earlier.hasReason(Reason.BOOTSTRAP_UNCHECKED))) {
@@ -89,18 +89,18 @@ final class ReplicationHealthyCheck implements ConditionCheck {
             "this cluster started without a response from the other one, which may also be a"
                 + " primary"
                 + report
-                    .map(found -> problem(view, found))
+                    .map(found -> describeProblem(view, found))
                     .orElseGet(() -> "; " + Standbys.unavailableMessage(view))));
   }
 
-  private static String problem(ClusterView view, ReplicatorReport report) {
+  private static String describeProblem(ClusterView view, ReplicatorReport report) {
     return report.getProblem().isEmpty()
         ? ""
         : ": " + ReplicatorMessages.translate(view, report.getProblem());
   }
 
-  private Finding of(ClusterView view, Role role, ReplicatorReport report) {
-    String problem = problem(view, report);
+  private Finding checkReport(ClusterView view, Role role, ReplicatorReport report) {
+    String problem = describeProblem(view, report);
     if (report.getTakeover().getState() == PairState.TWO_PRIMARIES) {
       return Finding.ofFalse(
           Reason.TWO_PRIMARIES,
@@ -121,7 +121,7 @@ final class ReplicationHealthyCheck implements ConditionCheck {
     if (!report.getCaughtUp()) {
       return pendingOrFailingFinding(view, "the replicator has not caught up yet" + problem);
     }
-    if (role == Role.PRIMARY && Standbys.checksRemote(view)) {
+    if (role == Role.PRIMARY && Standbys.supportsRemoteCheck(view)) {
       return checkStandby(view, report);
     }
     return Finding.ofTrue(

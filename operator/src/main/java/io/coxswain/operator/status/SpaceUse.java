@@ -34,7 +34,7 @@ final class SpaceUse {
           .formatted(String.join(", ", lowDisks));
     }
     List<String> fullOfKeys =
-        podsMatching(view, member -> member.keys().percent() >= USED_UP_PERCENT);
+        podsMatching(view, member -> member.keys().percentUsed() >= USED_UP_PERCENT);
     if (!fullOfKeys.isEmpty()) {
       return "the keys have filled the memory that %s can use for them (%s), so a larger disk or quota does not help; delete keys or give the members more memory (docs/runbooks/more-memory.md), then run: etcdctl alarm disarm"
           .formatted(String.join(", ", fullOfKeys), ByteSize.format(space.keys().bytesMax()));
@@ -65,7 +65,7 @@ final class SpaceUse {
                 "the data uses %s%s; raise %s or delete keys before writes are rejected"
                     .formatted(describeUsage(space), describeGrowth(space), fieldsToRaise(view)));
           }
-          return space.keys().percent() >= WARNED_FROM_PERCENT
+          return space.keys().percentUsed() >= WARNED_FROM_PERCENT
               ? Optional.of(
                   "the keys use %s of the %s of memory available for them; delete keys or give the members more memory (docs/runbooks/more-memory.md) before writes are rejected"
                       .formatted(
@@ -116,7 +116,7 @@ final class SpaceUse {
   }
 
   private static long dataPercent(Space space) {
-    return new MemberReport.Part(space.usedBytes(), space.settings().quotaBytes()).percent();
+    return new MemberReport.Part(space.usedBytes(), space.settings().quotaBytes()).percentUsed();
   }
 
   private static Optional<Space> space(ClusterView view) {

@@ -23,7 +23,7 @@ final class SpecAcceptedCheck implements ConditionCheck {
     if (!input.view().specProblems().isEmpty()) {
       return Finding.ofFalse(Reason.SPEC_INVALID, String.join("; ", input.view().specProblems()));
     }
-    Optional<String> schedule = BackupSchedule.problem(input.view());
+    Optional<String> schedule = BackupSchedule.validationError(input.view());
     if (schedule.isPresent()) {
       return Finding.ofFalse(Reason.SPEC_INVALID, schedule.get());
     }

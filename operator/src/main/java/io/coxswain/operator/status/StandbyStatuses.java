@@ -26,7 +26,7 @@ final class StandbyStatuses {
             .toList();
     return new StandbyStatus(
         role,
-        Standbys.report(view)
+        Standbys.replicatorReport(view)
             .filter(report -> role == Role.STANDBY && report.getCaughtUp())
             .map(report -> (long) Math.ceil(report.getLagSeconds()))
             .orElse(null),

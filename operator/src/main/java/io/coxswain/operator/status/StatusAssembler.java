@@ -47,7 +47,7 @@ public final class StatusAssembler {
             .readyReplicas(ready)
             .leader(leader(view))
             .build();
-    if (view.specFields().anyPruned()) {
+    if (view.specFields().hasPrunedFields()) {
       // Update only the observed fields. The others hold the operator's persistent state, and
       // computing them from a pruned spec would corrupt it.
       return observed;
@@ -61,8 +61,9 @@ public final class StatusAssembler {
                 .map(leader -> leader.report().clusterId().toString())
                 .orElse(before.clusterId()))
         .bootstrapped(bootstrapped)
-        .votingMembers(list.map(members -> count(members, false)).orElse(before.votingMembers()))
-        .learners(list.map(members -> count(members, true)).orElse(before.learners()))
+        .votingMembers(
+            list.map(members -> countMembers(members, false)).orElse(before.votingMembers()))
+        .learners(list.map(members -> countMembers(members, true)).orElse(before.learners()))
         .genesis(
             outcome instanceof Outcome.Latched(List<String> genesis, VersionStatus _)
                 ? genesis
@@ -71,7 +72,7 @@ public final class StatusAssembler {
         .members(Members.of(view))
         .operation(Operations.statusAfter(view, decision).orElse(null))
         .timing(Timings.of(input))
-        .lastReplacement(Replacements.last(view, decision))
+        .lastReplacement(Replacements.lastReplacement(view, decision))
         .recoveries(Recoveries.statusAfter(view, decision))
         .backup(Backups.status(view))
         .restore(
@@ -86,11 +87,11 @@ public final class StatusAssembler {
   }
 
   /// The previous status, with conditions that report a failed reconcile.
-  public static StoreClusterStatus afterFailure(ClusterView view, String why) {
+  public static StoreClusterStatus assembleAfterFailure(ClusterView view, String why) {
     Finding failed = Finding.unknown(Reason.PASS_FAILED, why);
     SequencedMap<String, Finding> findings = Summary.of(failed, false);
     findings.putFirst(new ProgressingCheck().type(), failed);
-    return view.status().withConditions(Conditions.replaceInPrevious(view, findings));
+    return view.status().withConditions(Conditions.mergeWithPrevious(view, findings));
   }
 
   private static String selector(ClusterView view) {
@@ -99,7 +100,7 @@ public final class StatusAssembler {
         .collect(Collectors.joining(","));
   }
 
-  private static int count(List<MemberReport.Listed> members, boolean learners) {
+  private static int countMembers(List<MemberReport.Listed> members, boolean learners) {
     return (int) members.stream().filter(member -> member.learner() == learners).count();
   }
 

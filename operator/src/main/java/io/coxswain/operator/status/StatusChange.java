@@ -39,16 +39,16 @@ public enum StatusChange {
     // The first echo times after bootstrap or a leader change are written immediately.
     boolean firstEchoTimes = !hasEchoTimes(before) && hasEchoTimes(after);
     // Tools wait for HeartbeatHealthy, so a change from Unknown is written immediately.
-    boolean measuredAgain = isUnmeasured(before) && !isUnmeasured(after);
+    boolean measuredAgain = isHeartbeatUnknown(before) && !isHeartbeatUnknown(after);
     if (firstEchoTimes
         || measuredAgain
         || !withoutMeasurements(before).equals(withoutMeasurements(after))) {
       return MEANINGFUL;
     }
-    return assessment(before).equals(assessment(after)) ? NUMBERS : JUDGEMENT;
+    return heartbeatAssessment(before).equals(heartbeatAssessment(after)) ? NUMBERS : JUDGEMENT;
   }
 
-  private static boolean isUnmeasured(StoreClusterStatus status) {
+  private static boolean isHeartbeatUnknown(StoreClusterStatus status) {
     return conditions(status)
         .anyMatch(one -> one.type().equals(MEASURED_CONDITION) && one.status().equals("Unknown"));
   }
@@ -57,7 +57,7 @@ public enum StatusChange {
     return status.timing() != null && status.timing().rtt() != null;
   }
 
-  private static List<String> assessment(StoreClusterStatus status) {
+  private static List<String> heartbeatAssessment(StoreClusterStatus status) {
     return Stream.concat(
             conditions(status)
                 .filter(condition -> condition.type().equals(MEASURED_CONDITION))

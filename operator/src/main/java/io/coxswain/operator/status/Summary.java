@@ -151,7 +151,7 @@ final class Summary {
         .or(this::checkUnmanagedMember)
         .or(this::checkStuckBootstrap)
         .or(() -> firstUnmetRequirement().map(this::notReadyVerdict))
-        .orElseGet(() -> new Verdict(ready(), false));
+        .orElseGet(() -> new Verdict(readyFinding(), false));
   }
 
   private Optional<Verdict> checkOutage() {
@@ -285,7 +285,7 @@ final class Summary {
                 : "waiting for %s to become ready".formatted(String.join(", ", starting))));
   }
 
-  private Finding ready() {
+  private Finding readyFinding() {
     return WARNINGS.stream()
         .flatMap(reason -> findings.values().stream().filter(one -> one.reason() == reason))
         .findFirst()

@@ -45,7 +45,8 @@ final class TakeoverReadyCheck implements ConditionCheck {
       return Finding.unknown(
           Reason.TAKEOVER_UNKNOWN, "the check starts when the cluster is available");
     }
-    Optional<ReplicatorReport> report = Standbys.report(view).filter(ReplicatorReport::hasTakeover);
+    Optional<ReplicatorReport> report =
+        Standbys.replicatorReport(view).filter(ReplicatorReport::hasTakeover);
     // A standby lists the differences of its spec, instead of the replicator's summary of them.
     List<Obstacle> obstacles =
         report.stream()
@@ -64,7 +65,7 @@ final class TakeoverReadyCheck implements ConditionCheck {
         || !obstacles.stream().allMatch(TakeoverReadyCheck::mayBeTransient)) {
       return Finding.ofFalse(Reason.TAKEOVER_BLOCKED, message);
     }
-    if (!Standbys.checksRemote(view)) {
+    if (!Standbys.supportsRemoteCheck(view)) {
       return Finding.unknown(Reason.TAKEOVER_UNKNOWN, "the takeover check needs version 0.4");
     }
     if (report.isEmpty()) {

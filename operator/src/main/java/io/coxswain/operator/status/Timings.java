@@ -61,7 +61,8 @@ final class Timings {
   private static TimingStatus of(StatusInput input, MemberReport source) {
     ClusterView view = input.view();
     Optional<Tuning> tuning = source.tuning();
-    List<TimingStatus.Finding> findings = findings(new PartialFailures(view).mergedWith(tuning));
+    List<TimingStatus.Finding> findings =
+        findings(new PartialFailures(view).mergeWithDiagnosis(tuning));
     ExplainedTiming why = explain(input, source);
     return TimingStatusBuilder.builder()
         .epoch(why.epoch())
@@ -128,7 +129,7 @@ final class Timings {
 
   private static ExplainedTiming explain(StatusInput input, MemberReport source) {
     long epoch = source.timing().epoch();
-    Timing inForce = source.timing().millis();
+    Timing inForce = source.timing().toMillis();
     String now = Operations.timestamp(input.view().now());
     if (input.outcome() instanceof Outcome.Retimed set) {
       return new ExplainedTiming(

@@ -94,7 +94,10 @@ final class TopologyHealthyCheck implements ConditionCheck {
 
   /// Names each node or zone that the quorum depends on; empty if there is none.
   private static Optional<String> describeCriticalFailureDomains(
-      String kind, List<PodView> voters, int all, Function<PodView, Optional<String>> place) {
+      String kind,
+      List<PodView> voters,
+      int voterCount,
+      Function<PodView, Optional<String>> place) {
     Map<String, List<String>> podsByPlace = new TreeMap<>();
     for (PodView pod : voters) {
       place
@@ -102,12 +105,15 @@ final class TopologyHealthyCheck implements ConditionCheck {
           .ifPresent(
               name -> podsByPlace.computeIfAbsent(name, _ -> new ArrayList<>()).add(pod.name()));
     }
-    return describeCriticalFailureDomains(kind, podsByPlace, all);
+    return describeCriticalFailureDomains(kind, podsByPlace, voterCount);
   }
 
   private static Optional<String> describeCriticalFailureDomains(
-      String kind, Map<String, List<String>> podsByPlace, int all) {
-    podsByPlace.values().removeIf(pods -> all == 0 || QuorumMath.canCommit(all, all - pods.size()));
+      String kind, Map<String, List<String>> podsByPlace, int voterCount) {
+    podsByPlace
+        .values()
+        .removeIf(
+            pods -> voterCount == 0 || QuorumMath.canCommit(voterCount, voterCount - pods.size()));
     if (podsByPlace.isEmpty()) {
       return Optional.empty();
     }
@@ -120,7 +126,7 @@ final class TopologyHealthyCheck implements ConditionCheck {
                         there.getKey(),
                         String.join(", ", there.getValue()),
                         there.getValue().size(),
-                        all))
+                        voterCount))
             .collect(Collectors.joining(" and "));
     return Optional.of(
         "%s; if %s fails, the cluster loses its quorum"

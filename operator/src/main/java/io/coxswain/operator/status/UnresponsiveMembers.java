@@ -19,7 +19,7 @@ final class UnresponsiveMembers {
   private UnresponsiveMembers() {}
 
   /// Returns a list such as `config-2 (its pod does not exist)`; empty if all members respond.
-  static Optional<String> of(ClusterView view) {
+  static Optional<String> describeAll(ClusterView view) {
     SortedSet<String> pods =
         new TreeSet<>(Comparator.comparing((String pod) -> view.names().ordinal(pod).orElse(0)));
     pods.addAll(view.answers().keySet());
@@ -39,7 +39,7 @@ final class UnresponsiveMembers {
   private static String unresponsiveReason(ClusterView view, String pod) {
     return LostData.of(view, pod)
         .map(loss -> "it " + loss.description())
-        .or(() -> PodTrouble.of(view, pod))
+        .or(() -> PodTrouble.whyNotRunning(view, pod))
         .orElseGet(() ->
             pollResult(view, pod)
                 .map(MemberCallResult::failureReason)

@@ -37,8 +37,8 @@ final class VolumesReadyCheck implements ConditionCheck {
     }
     List<VolumeView> ours = view.volumes().values().stream().filter(view::owns).toList();
     List<String> pending =
-        ours.stream().filter(volume -> !volume.bound()).map(VolumeView::name).toList();
-    if (!pending.isEmpty() || (ours.isEmpty() && !view.siteLeaves())) {
+        ours.stream().filter(volume -> !volume.isBound()).map(VolumeView::name).toList();
+    if (!pending.isEmpty() || (ours.isEmpty() && !view.isSiteLeaving())) {
       return Finding.ofFalse(
           Reason.VOLUMES_PENDING,
           pending.isEmpty()
@@ -118,7 +118,7 @@ final class VolumesReadyCheck implements ConditionCheck {
     return view.volumes().values().stream()
         .filter(volume -> pods.contains(volume.pod()))
         .flatMap(volume ->
-            Expansions.failure(view, volume)
+            Expansions.failureReason(view, volume)
                 .map(why ->
                     "; the expansion of %s failed: %s%s; to cancel, set spec.storage.size back to %s"
                         .formatted(

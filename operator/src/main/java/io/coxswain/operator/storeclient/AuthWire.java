@@ -33,7 +33,7 @@ final class AuthWire {
     return new AuthState.Summary(summary.getEnabled(), summary.getRevision());
   }
 
-  static AuthState state(DescribeAuthResponse response) {
+  static AuthState toAuthState(DescribeAuthResponse response) {
     return new AuthState(
         summary(response.getSummary()),
         response.getUsersList().stream()
@@ -60,7 +60,7 @@ final class AuthWire {
         .toList();
   }
 
-  static Call<?, ?> call(AuthChange change) {
+  static Call<?, ?> toCall(AuthChange change) {
     return switch (change) {
       case AuthChange.AddRole(String role) ->
           new Call<>(

@@ -51,7 +51,7 @@ public final class AuxiliaryClient {
 
   /// Requests a backup, switchover or promotion, which the pod runs once per `name`. Returns
   /// whether the pod accepted the request.
-  public static boolean request(String address, String token, String name) {
+  public static boolean requestOperation(String address, String token, String name) {
     return post(address, token, "/requests/" + name);
   }
 

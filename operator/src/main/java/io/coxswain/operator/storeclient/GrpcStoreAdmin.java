@@ -61,7 +61,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   @Override
   public MemberCallResult<MemberReport> describe(Endpoint member) {
     var request = DescribeRequest.getDefaultInstance();
-    return query(member, AdminGrpc.getDescribeMethod(), request, Wire::report);
+    return query(member, AdminGrpc.getDescribeMethod(), request, Wire::toMemberReport);
   }
 
   @Override
@@ -77,7 +77,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   public MemberCallResult<MemberReport> describePeer(Endpoint member) {
     MemberCallResult<MemberReport> answer =
         tryCall(() ->
-            Wire.report(
+            Wire.toMemberReport(
                 AdminGrpc.newBlockingStub(channels.channelFor(member))
                     .withDeadlineAfter(deadlines.query())
                     .describe(DescribeRequest.getDefaultInstance())));
@@ -119,11 +119,11 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   }
 
   @Override
-  public MemberCallResult<MemberReport.Membership> change(
+  public MemberCallResult<MemberReport.Membership> applyChange(
       Endpoint leader, long expectedMembershipIndex, MembershipChange change) {
-    var request = Wire.request(expectedMembershipIndex, change);
+    var request = Wire.toRequest(expectedMembershipIndex, change);
     return tryCall(() ->
-        Wire.membership(
+        Wire.toMembership(
             update(leader, AdminGrpc.getChangeMembershipMethod(), request).getMembership()));
   }
 
@@ -138,23 +138,24 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   @Override
   public MemberCallResult<Tuning.Policy> setTimingPolicy(Endpoint leader, Tuning.Policy policy) {
     return tryCall(() -> {
-      update(leader, AdminGrpc.getSetTimingPolicyMethod(), TuningWire.request(policy));
+      update(leader, AdminGrpc.getSetTimingPolicyMethod(), TuningWire.toRequest(policy));
       return policy;
     });
   }
 
   @Override
   public MemberCallResult<Long> setTiming(Endpoint member, long expectedEpoch, Timing timing) {
-    var request = Wire.request(expectedEpoch, timing);
+    var request = Wire.toRequest(expectedEpoch, timing);
     return tryCall(
         () -> update(member, AdminGrpc.getSetTimingMethod(), request).getTiming().getEpoch());
   }
 
   @Override
   public MemberCallResult<SpaceSettings> configureSpace(Endpoint member, SpaceSettings settings) {
-    var request = Wire.request(settings);
+    var request = Wire.toRequest(settings);
     return tryCall(() ->
-        Wire.settings(update(member, AdminGrpc.getConfigureSpaceMethod(), request).getSettings()));
+        Wire.toSpaceSettings(
+            update(member, AdminGrpc.getConfigureSpaceMethod(), request).getSettings()));
   }
 
   @Override
@@ -167,13 +168,13 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   @Override
   public MemberCallResult<AuthState> describeAuth(Endpoint member) {
     var request = DescribeAuthRequest.getDefaultInstance();
-    return query(member, AdminGrpc.getDescribeAuthMethod(), request, AuthWire::state);
+    return query(member, AdminGrpc.getDescribeAuthMethod(), request, AuthWire::toAuthState);
   }
 
   @Override
-  public MemberCallResult<AuthChange> change(Endpoint member, AuthChange change) {
+  public MemberCallResult<AuthChange> applyChange(Endpoint member, AuthChange change) {
     return tryCall(() -> {
-      var _ = callWithoutFallback(member, AuthWire.call(change));
+      var _ = callWithoutFallback(member, AuthWire.toCall(change));
       return change;
     });
   }
@@ -194,11 +195,11 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   }
 
   @Override
-  public MemberCallResult<TenantChange> change(Endpoint member, TenantChange change) {
+  public MemberCallResult<TenantChange> applyChange(Endpoint member, TenantChange change) {
     return tryCall(() -> {
       switch (change) {
         case TenantChange.Put(Tenant tenant) ->
-            update(member, AdminGrpc.getPutTenantMethod(), TenantWire.request(tenant));
+            update(member, AdminGrpc.getPutTenantMethod(), TenantWire.toRequest(tenant));
         case TenantChange.Delete(String name) ->
             update(
                 member,

@@ -114,7 +114,7 @@ public record MemberReport(
     }
 
     /// The timeouts, rounded to whole milliseconds.
-    public Timing millis() {
+    public Timing toMillis() {
       return Timing.ofNanos(heartbeatNanos, electionNanos, jitterNanos);
     }
   }
@@ -144,7 +144,7 @@ public record MemberReport(
     }
 
     /// The member's name, or its ID if it has never started.
-    public String label() {
+    public String nameOrId() {
       return hasStarted() ? name : memberId.toString();
     }
 
@@ -193,7 +193,7 @@ public record MemberReport(
   /// @param bytesMax the limit, or 0 if it is unknown
   public record Part(long bytes, long bytesMax) {
     /// The usage as a percentage of the limit, which may exceed 100.
-    public long percent() {
+    public long percentUsed() {
       return bytesMax == 0 ? 0 : (long) (100.0 * bytes / bytesMax);
     }
   }

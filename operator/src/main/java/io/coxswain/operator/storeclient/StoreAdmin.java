@@ -44,7 +44,7 @@ public interface StoreAdmin extends AutoCloseable {
   /// Changes the membership if its index is still the expected one and the leader's safety checks
   /// pass. Returns the new member list. After [MemberCallResult.Unreachable] the change may have been
   /// applied.
-  MemberCallResult<MemberReport.Membership> change(
+  MemberCallResult<MemberReport.Membership> applyChange(
       Endpoint leader, long expectedMembershipIndex, MembershipChange change);
 
   /// Transfers leadership to a voter, and returns once that voter is the leader.
@@ -71,13 +71,13 @@ public interface StoreAdmin extends AutoCloseable {
 
   /// Changes users or roles, and returns the change. After [MemberCallResult.Unreachable] it may have been
   /// applied.
-  MemberCallResult<AuthChange> change(Endpoint member, AuthChange change);
+  MemberCallResult<AuthChange> applyChange(Endpoint member, AuthChange change);
 
   /// All tenants.
   MemberCallResult<List<Tenant>> listTenants(Endpoint member);
 
   /// Changes a tenant, and returns the change. After [MemberCallResult.Unreachable] it may have been applied.
-  MemberCallResult<TenantChange> change(Endpoint member, TenantChange change);
+  MemberCallResult<TenantChange> applyChange(Endpoint member, TenantChange change);
 
   @Override
   void close();

@@ -32,7 +32,7 @@ final class TenantWire {
             tenant.getMode() == TenantMode.TENANT_MODE_OBSERVE));
   }
 
-  static PutTenantRequest request(Tenant tenant) {
+  static PutTenantRequest toRequest(Tenant tenant) {
     Tenant.Limits limits = tenant.limits();
     return PutTenantRequest.newBuilder()
         .setTenant(

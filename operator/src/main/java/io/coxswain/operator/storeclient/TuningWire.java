@@ -22,7 +22,7 @@ final class TuningWire {
 
   private TuningWire() {}
 
-  static Tuning tuning(Assessment wire) {
+  static Tuning toTuning(Assessment wire) {
     TimingPolicy policy = wire.getPolicy();
     return new Tuning(
         new Tuning.Policy(
@@ -41,7 +41,7 @@ final class TuningWire {
         wire.getComplete());
   }
 
-  static SetTimingPolicyRequest request(Tuning.Policy policy) {
+  static SetTimingPolicyRequest toRequest(Tuning.Policy policy) {
     return SetTimingPolicyRequest.newBuilder()
         .setPolicy(
             TimingPolicy.newBuilder()

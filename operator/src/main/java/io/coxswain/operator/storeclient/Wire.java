@@ -40,7 +40,7 @@ final class Wire {
 
   private Wire() {}
 
-  static MemberReport report(DescribeResponse response) {
+  static MemberReport toMemberReport(DescribeResponse response) {
     return new MemberReport(
         new MemberId(response.getIdentity().getClusterId()),
         new MemberId(response.getIdentity().getMemberId()),
@@ -49,16 +49,16 @@ final class Wire {
         new MemberReport.FeatureLevel(
             Math.max(1, response.getIdentity().getFeatureLevel()),
             Math.max(1, response.getIdentity().getClusterFeatureLevel())),
-        raft(response.getRaft()),
-        response.getLinksList().stream().map(Wire::link).toList(),
+        toRaftState(response.getRaft()),
+        response.getLinksList().stream().map(Wire::toLink).toList(),
         nonNegative(response.getDisk().getFsyncP99Nanos()),
         nonNegative(response.getPause().getP99Nanos()),
         response.hasAssessment()
-            ? Optional.of(TuningWire.tuning(response.getAssessment()))
+            ? Optional.of(TuningWire.toTuning(response.getAssessment()))
             : Optional.empty(),
-        timing(response.getTiming()),
-        membership(response.getMembership()),
-        response.hasSpace() ? Optional.of(space(response.getSpace())) : Optional.empty(),
+        toTiming(response.getTiming()),
+        toMembership(response.getMembership()),
+        response.hasSpace() ? Optional.of(toSpace(response.getSpace())) : Optional.empty(),
         response.hasAuth() ? Optional.of(AuthWire.summary(response.getAuth())) : Optional.empty(),
         response.getTenants() > 0,
         response.getPlaintextClientsList(),
@@ -78,9 +78,9 @@ final class Wire {
         MemberHealth.of(response));
   }
 
-  private static MemberReport.Space space(SpaceStatus space) {
+  private static MemberReport.Space toSpace(SpaceStatus space) {
     return new MemberReport.Space(
-        settings(space.getSettings()),
+        toSpaceSettings(space.getSettings()),
         space.getUsedBytes(),
         space.hasGrowthBytesPerHour()
             ? Optional.of(space.getGrowthBytesPerHour())
@@ -98,7 +98,7 @@ final class Wire {
         .toList();
   }
 
-  static SpaceSettings settings(io.coxswain.api.admin.SpaceSettings settings) {
+  static SpaceSettings toSpaceSettings(io.coxswain.api.admin.SpaceSettings settings) {
     return new SpaceSettings(
         settings.getQuotaBytes(),
         switch (settings.getCompactionCase()) {
@@ -108,7 +108,7 @@ final class Wire {
         });
   }
 
-  static ConfigureSpaceRequest request(SpaceSettings settings) {
+  static ConfigureSpaceRequest toRequest(SpaceSettings settings) {
     var wanted =
         io.coxswain.api.admin.SpaceSettings.newBuilder().setQuotaBytes(settings.quotaBytes());
     settings
@@ -118,7 +118,7 @@ final class Wire {
     return ConfigureSpaceRequest.newBuilder().setSettings(wanted).build();
   }
 
-  private static MemberReport.Raft raft(RaftStatus raft) {
+  private static MemberReport.Raft toRaftState(RaftStatus raft) {
     return new MemberReport.Raft(
         raft.getRole() == RaftRole.RAFT_ROLE_LEADER,
         raft.getTerm(),
@@ -136,7 +136,7 @@ final class Wire {
             .toList());
   }
 
-  private static MemberReport.Link link(io.coxswain.api.admin.Link link) {
+  private static MemberReport.Link toLink(io.coxswain.api.admin.Link link) {
     return new MemberReport.Link(
         new MemberId(link.getMemberId()),
         link.getConnected(),
@@ -155,7 +155,7 @@ final class Wire {
     return text.length() <= charactersMax ? text : text.substring(0, charactersMax);
   }
 
-  private static MemberReport.TimingInForce timing(TimingStatus timing) {
+  private static MemberReport.TimingInForce toTiming(TimingStatus timing) {
     return new MemberReport.TimingInForce(
         timing.getCurrent().getEpoch(),
         timing.getCurrent().getHeartbeatNanos(),
@@ -168,7 +168,7 @@ final class Wire {
         nonNegative(timing.getContactGap().getP999Nanos()));
   }
 
-  static MemberReport.Membership membership(MembershipStatus membership) {
+  static MemberReport.Membership toMembership(MembershipStatus membership) {
     List<MemberReport.Listed> members =
         membership.getMembersList().stream()
             .map(member ->
@@ -191,7 +191,7 @@ final class Wire {
         .orElse(Site.getDefaultInstance());
   }
 
-  static ChangeMembershipRequest request(long expectedIndex, MembershipChange change) {
+  static ChangeMembershipRequest toRequest(long expectedIndex, MembershipChange change) {
     ChangeMembershipRequest.Builder request =
         ChangeMembershipRequest.newBuilder().setExpectedMembershipIndex(expectedIndex);
     return switch (change) {
@@ -209,7 +209,7 @@ final class Wire {
     };
   }
 
-  static SetTimingRequest request(long expectedEpoch, Timing timing) {
+  static SetTimingRequest toRequest(long expectedEpoch, Timing timing) {
     return SetTimingRequest.newBuilder()
         .setExpectedEpoch(expectedEpoch)
         .setHeartbeatNanos(MILLISECONDS.toNanos(timing.heartbeatMillis()))

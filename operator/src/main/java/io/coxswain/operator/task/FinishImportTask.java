@@ -47,7 +47,7 @@ record FinishImportTask(String uid, StoreTaskSpec.FinishImport spec) implements 
           Optional.ofNullable(view.status().imported()).map(ImportStatus::message).orElse(""));
     }
     Optional<Switch> attempt =
-        Imports.report(view)
+        Imports.importerReport(view)
             .map(ImportReport::getLastSwitch)
             .filter(
                 last -> last.getRequest().equals(uid) || last.getStep() == Switch.Step.SUCCEEDED);

@@ -62,7 +62,7 @@ record GiveUpSiteTask(String site) implements SiteTask {
         .findFirst()
         .map(member ->
             "%s is healthy, so the site is not lost; to remove a running site, set spec.site.leave there"
-                .formatted(Health.describe(member)));
+                .formatted(Health.describeNonLocal(member)));
   }
 
   /// Plans the removal of one of the lost site's members. The site may have come back, so this
@@ -84,7 +84,7 @@ record GiveUpSiteTask(String site) implements SiteTask {
                 new Step.RemoveMember(
                     member.name(), member.memberId(), leader.membership().index()),
                 Reason.TASK_IN_PROGRESS,
-                "removing " + Health.describe(member)));
+                "removing " + Health.describeNonLocal(member)));
   }
 
   private Stream<MemberReport.Listed> members(Situation situation) {

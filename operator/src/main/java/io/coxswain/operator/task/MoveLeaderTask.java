@@ -59,7 +59,7 @@ record MoveLeaderTask(MoveLeader spec) implements TaskOperation {
 
   private boolean isCandidate(Situation situation, LeaderView leader, MemberId other) {
     boolean beingRemoved =
-        Removals.of(situation.view())
+        Removals.recordedRemoval(situation.view())
             .filter(leaving -> leaving.memberId().equals(other.toString()))
             .isPresent();
     boolean matchesRequest =

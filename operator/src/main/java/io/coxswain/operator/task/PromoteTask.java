@@ -30,7 +30,7 @@ record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskOperat
       return TaskVerdict.reject(
           "this cluster is already the primary; a promotion is requested in the standby's site");
     }
-    return missingConsent(view)
+    return rejectionReasonIfFenced(view)
         .map(TaskVerdict::reject)
         .or(() -> checkDifferences(view))
         .orElseGet(() -> start(view));
@@ -79,7 +79,7 @@ record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskOperat
     if (report == null) {
       return ReplicatorRequest.awaitReplicator(view);
     }
-    Optional<TaskVerdict> progress = request().currentVerdict(view);
+    Optional<TaskVerdict> progress = promotionRequest().currentVerdict(view);
     if (progress.isPresent()) {
       return progress.get();
     }
@@ -91,15 +91,15 @@ record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskOperat
               Phase.SUCCEEDED,
               "the cluster was promoted; status.standby.role gives its current role");
     }
-    return missingConsent(view)
+    return rejectionReasonIfFenced(view)
         .<TaskVerdict>map(why -> new TaskVerdict.End(Phase.FAILED, why))
-        .orElseGet(() -> request().planSend(view));
+        .orElseGet(() -> promotionRequest().planSend(view));
   }
 
   /// Why the task is rejected if the cluster is fenced and the task does not ask to unfence it. The
   /// operator checks this because a replicator of release 0.3 does not.
-  private Optional<String> missingConsent(ClusterView view) {
-    return Standbys.isFenced(view) && !unfences()
+  private Optional<String> rejectionReasonIfFenced(ClusterView view) {
+    return Standbys.isFenced(view) && !isUnfenceRequested()
         ? Optional.of(
             "this cluster is fenced, and lacks all writes of its successor. Nothing was changed."
                 + " Check that this is the right site. If the successor is lost permanently, run "
@@ -107,14 +107,14 @@ record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskOperat
         : Optional.empty();
   }
 
-  private boolean unfences() {
+  private boolean isUnfenceRequested() {
     return spec.forces() && Boolean.TRUE.equals(spec.unfence());
   }
 
   /// Builds the promotion request, whose name prefix selects the mode. A replicator of release 0.3
   /// treats the prefix `force-unfence-` as `force-`.
-  private ReplicatorRequest request() {
-    String forced = unfences() ? "force-unfence-" : "force-";
+  private ReplicatorRequest promotionRequest() {
+    String forced = isUnfenceRequested() ? "force-unfence-" : "force-";
     return new ReplicatorRequest((spec.forces() ? forced : "switch-") + uid, "promotion");
   }
 

@@ -146,7 +146,7 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskOperat
         .filter(member ->
             view.site().isPresent()
                 && !member.site().getName().isEmpty()
-                && !member.isInSite(Sites.name(view)));
+                && !member.isInSite(Sites.localSiteName(view)));
   }
 
   private static Map<String, String> otherRunningPods(ClusterView view, String survivor) {
@@ -194,7 +194,7 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskOperat
             .findFirst();
     if (running.isPresent()) {
       return running.map(member ->
-          Health.describe(member)
+          Health.describeNonLocal(member)
               + " is still running; stop it by deleting that site's StoreCluster");
     }
     List<String> silent =
@@ -215,7 +215,8 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskOperat
         .flatMap(pod -> dataLossRisk(view, pod).stream())
         .findFirst()
         .or(() -> NewerFormat.describe(view))
-        .or(() -> silent.stream().flatMap(pod -> whyMayStillRun(view, pod).stream()).findFirst());
+        .or(() ->
+            silent.stream().flatMap(pod -> reasonMemberMayServe(view, pod).stream()).findFirst());
   }
 
   /// Describes how a recovery from this survivor could lose data that exists only on a Terminating
@@ -236,7 +237,7 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskOperat
   }
 
   /// Why an unresponsive member may still serve clients or return; empty if it can do neither.
-  private static Optional<String> whyMayStillRun(ClusterView view, String name) {
+  private static Optional<String> reasonMemberMayServe(ClusterView view, String name) {
     PodView pod = view.pods().get(name);
     if (pod == null) {
       return view.podBlockers().containsKey(name)

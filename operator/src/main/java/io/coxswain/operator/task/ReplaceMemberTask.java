@@ -43,7 +43,7 @@ record ReplaceMemberTask(ReplaceMember spec) implements TaskOperation {
     if (rejection.isPresent()) {
       return rejection.get();
     }
-    if (!situation.isWanted(pod)) {
+    if (!situation.isWithinDesiredCount(pod)) {
       return TaskVerdict.reject(pod + " is being removed anyway because spec.replicas was lowered");
     }
     MemberId id = Objects.requireNonNull(situation.members().get(pod)).memberId();
@@ -93,12 +93,12 @@ record ReplaceMemberTask(ReplaceMember spec) implements TaskOperation {
                           view,
                           OperationStatus.Type.REPLACE_ON_REQUEST,
                           pod,
-                          Removals.leavingWithVolume(view, pod, old.get())),
+                          Removals.newRemovalRecord(view, pod, old.get())),
                       Reason.REPLACING,
                       "a new member will replace it")));
     }
     boolean votes = present.filter(member -> !member.learner()).isPresent() && view.isReady(pod);
-    return votes || !situation.isWanted(pod)
+    return votes || !situation.isWithinDesiredCount(pod)
         ? new TaskVerdict.End(
             Phase.SUCCEEDED,
             "%s %s"

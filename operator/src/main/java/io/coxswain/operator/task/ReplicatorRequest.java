@@ -20,12 +20,12 @@ record ReplicatorRequest(String name, String operation) {
 
   /// The replicator's report; empty until the replicator has reached the members.
   static Optional<ReplicatorReport> replicatorReport(ClusterView view) {
-    return Standbys.report(view).filter(ReplicatorReport::hasLocal);
+    return Standbys.replicatorReport(view).filter(ReplicatorReport::hasLocal);
   }
 
   static TaskVerdict awaitReplicator(ClusterView view) {
     return TaskVerdict.waitBecause(
-        Standbys.report(view)
+        Standbys.replicatorReport(view)
             .map(_ -> "the replicator has not reached the members yet; see its logs")
             .orElseGet(() -> Standbys.unavailableMessage(view)));
   }

@@ -59,7 +59,7 @@ record RestoreTask(String uid, RestoreSpec spec) implements TaskOperation {
       case RestoreSource.Unknown(String why) -> TaskVerdict.waitBecause(why);
       case RestoreSource.OwnData _ -> beginRestoreFromOwnData(view);
       case RestoreSource.Found found ->
-          Staging.pod(view, Restores.id(uid))
+          Staging.restorePod(view, Restores.deriveRestoreId(uid))
               .map(pod -> checkStaging(view, pod))
               .orElseGet(() -> stageBackup(view, found));
     };
@@ -79,9 +79,9 @@ record RestoreTask(String uid, RestoreSpec spec) implements TaskOperation {
     if (!reported.get().equals(Objects.requireNonNull(spec.from()).failedEntry())) {
       return reject(
           "the members fail at another entry; set restore.from.failedEntry to "
-              + FailedEntries.yaml(reported.get()));
+              + FailedEntries.toYaml(reported.get()));
     }
-    return Staging.hasVolume(view)
+    return Staging.firstMemberHasVolume(view)
         ? start(view, "stopping all members to restore the data of " + view.names().pod(0))
         : reject(
             "%s has no volume; export another member's data as docs/runbooks/apply-failed.md describes"
@@ -97,7 +97,7 @@ record RestoreTask(String uid, RestoreSpec spec) implements TaskOperation {
     if (tooEarly.isPresent()) {
       return reject(tooEarly.get());
     }
-    boolean hasVolume = Staging.hasVolume(view);
+    boolean hasVolume = Staging.firstMemberHasVolume(view);
     if (!Staging.mayBeServing(view) && (!hasVolume || view.podBlockers().containsKey(first))) {
       return start(
           view,
@@ -139,7 +139,7 @@ record RestoreTask(String uid, RestoreSpec spec) implements TaskOperation {
               .strip());
     }
     return TaskVerdict.waitBecause(
-        "staging the backup while the members keep running; " + Restores.progress(pod));
+        "staging the backup while the members keep running; " + Restores.describeProgress(pod));
   }
 
   private static TaskVerdict start(ClusterView view, String message) {
@@ -157,7 +157,7 @@ record RestoreTask(String uid, RestoreSpec spec) implements TaskOperation {
 
   private RestoreStatus runningStatus(String since) {
     return RestoreStatusBuilder.builder()
-        .id(Restores.id(uid))
+        .id(Restores.deriveRestoreId(uid))
         .taskUid(uid)
         .startedAt(since)
         .phase(RestoreStatus.Phase.RUNNING)

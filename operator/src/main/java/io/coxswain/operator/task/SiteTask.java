@@ -28,7 +28,7 @@ sealed interface SiteTask extends TaskOperation
     if (view.site().isEmpty()) {
       return TaskVerdict.reject("this task needs a StoreCluster with spec.site");
     }
-    return withRecord(
+    return evaluateWithRecord(
         view,
         record ->
             rejectionReason(situation, record)
@@ -43,10 +43,10 @@ sealed interface SiteTask extends TaskOperation
 
   @Override
   default TaskVerdict advance(Situation situation, Begun begun) {
-    return withRecord(situation.view(), record -> planNextStep(situation, record));
+    return evaluateWithRecord(situation.view(), record -> planNextStep(situation, record));
   }
 
-  private static TaskVerdict withRecord(
+  private static TaskVerdict evaluateWithRecord(
       ClusterView view, Function<SiteRecord, TaskVerdict> verdict) {
     Optional<SiteRecord> record = Sites.confirmedRecord(view);
     if (record.isEmpty()) {
@@ -65,7 +65,7 @@ sealed interface SiteTask extends TaskOperation
 
   /// A reason to reject the task unless `site` names another existing site.
   static Optional<String> checkIsOtherSite(ClusterView view, SiteRecord record, String site) {
-    if (site.equals(Sites.name(view))) {
+    if (site.equals(Sites.localSiteName(view))) {
       return Optional.of(site + " is this site; create the task in another one");
     }
     return record.site(site).isPresent() || Sites.hasMembers(view, site)

@@ -37,8 +37,8 @@ public final class SucceededTasks implements Rule {
   }
 
   /// The next step that records a task which has just succeeded; empty if it is recorded or harmless.
-  static Optional<Decision.Act> record(ClusterView view, TaskView task, Begun begun) {
-    String line = begun.at() + identity(task) + hash(task.repeat());
+  static Optional<Decision.Act> planRecordSuccess(ClusterView view, TaskView task, Begun begun) {
+    String line = begun.at() + nameAndSpecHash(task) + hash(task.repeat());
     return isDestructive(task.spec())
         ? planAnnotationUpdate(view, Stream.concat(recordedLines(view), Stream.of(line)))
         : Optional.empty();
@@ -46,7 +46,7 @@ public final class SucceededTasks implements Rule {
 
   /// Why a task that has not started must not run; empty if it may.
   static Optional<String> checkNotRepeated(ClusterView view, TaskView task) {
-    String same = identity(task) + (task.repeat().isEmpty() ? "" : hash(task.repeat()));
+    String same = nameAndSpecHash(task) + (task.repeat().isEmpty() ? "" : hash(task.repeat()));
     return recordedLines(view)
         .filter(line -> line.contains(same))
         .max(Comparator.naturalOrder())
@@ -72,7 +72,7 @@ public final class SucceededTasks implements Rule {
         : Optional.ofNullable(spec.promote());
   }
 
-  private static String identity(TaskView task) {
+  private static String nameAndSpecHash(TaskView task) {
     StoreTaskSpec spec = task.spec();
     return " %s %s "
         .formatted(
@@ -101,7 +101,7 @@ public final class SucceededTasks implements Rule {
         // is migrated.
         .filter(volume ->
             view.owns(volume)
-                && (!volume.deleting() || TerminatingVolumes.isUsedBy(view, volume.pod())))
+                && (!volume.isDeleting() || TerminatingVolumes.isUsedBy(view, volume.pod())))
         .filter(volume -> !volume.succeededTasks().equals(newest))
         .findFirst()
         .map(volume ->

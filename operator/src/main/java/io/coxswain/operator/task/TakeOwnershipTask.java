@@ -38,7 +38,7 @@ record TakeOwnershipTask(StoreTaskSpec.TakeOwnership spec) implements SiteTask {
 
   @Override
   public TaskVerdict planNextStep(Situation situation, SiteRecord record) {
-    String site = Sites.name(situation.view());
+    String site = Sites.localSiteName(situation.view());
     return record.content().getOwner().equals(site)
         ? new TaskVerdict.End(Phase.SUCCEEDED, "site %s is the owner".formatted(site))
         : SiteTask.planRecordUpdate(

@@ -6,7 +6,7 @@
 /// Used by: `plan`.
 /// Invariants: a task passes the same safety checks as the operator's own changes. It runs once, because its starting state is recorded in its
 /// status before the first step.
-/// Start reading at: [CarryOutTask], then [MoveLeaderTask].
+/// Start reading at: [StoreTaskRule], then [MoveLeaderTask].
 @NullMarked
 package io.coxswain.operator.task;
 

@@ -49,13 +49,13 @@ public record TenantPlan(List<TenantChange> changes, List<String> conflicts) {
   }
 
   /// Whether the spec sets any limits.
-  public static boolean isRequested(ClusterView view) {
+  public static boolean specHasLimits(ClusterView view) {
     return WantedTenants.specHasLimits(view.spec());
   }
 
   /// Why the cluster cannot have the spec's limits yet; empty if it can, or if the spec has none.
   public static Optional<String> postponementReason(ClusterView view) {
-    if (!isRequested(view)) {
+    if (!specHasLimits(view)) {
       return Optional.empty();
     }
     if (Imports.isImporting(view)) {
@@ -79,7 +79,7 @@ public record TenantPlan(List<TenantChange> changes, List<String> conflicts) {
   }
 
   /// All conflicts in one message; empty if there are none.
-  public Optional<String> problem() {
+  public Optional<String> describeConflicts() {
     return conflicts.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", conflicts));
   }
 

@@ -38,7 +38,7 @@ public enum AuxiliaryPod {
   }
 
   /// Whether an object belongs to an auxiliary pod. Members do not depend on such objects.
-  public static boolean owns(ClusterNames names, ObjectView.Key object) {
+  public static boolean isAuxiliaryObject(ClusterNames names, ObjectView.Key object) {
     return Stream.of(values()).anyMatch(kind -> object.name().startsWith(kind.objectName(names)));
   }
 }

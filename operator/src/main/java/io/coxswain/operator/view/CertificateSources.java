@@ -34,7 +34,8 @@ public record CertificateSources(Map<String, SecretView> secrets, Map<String, St
             .map(UserSpec.PasswordSecretRef::name);
     Stream<String> certificates =
         Stream.concat(
-            Stream.of(Plane.values()).flatMap(plane -> plane.sourceSecret(names, spec).stream()),
+            Stream.of(CertificatePlane.values())
+                .flatMap(plane -> plane.sourceSecret(names, spec).stream()),
             Stream.of(
                     Optional.ofNullable(spec.tls()).map(TlsSpec::clientCASecretName),
                     joinSecret(spec),

@@ -174,7 +174,7 @@ public record ClusterNames(String namespace, String name) {
   /// Whether members can run without an object. That holds for the objects of auxiliary pods, user
   /// Secrets and the Secrets that certificates are copied from.
   public boolean isOptional(ObjectView.Key object) {
-    return AuxiliaryPod.owns(this, object)
+    return AuxiliaryPod.isAuxiliaryObject(this, object)
         || (object.kind().equals("Secret") && !secrets().contains(object.name()));
   }
 
@@ -262,10 +262,10 @@ public record ClusterNames(String namespace, String name) {
         return Optional.of(pod);
       }
     }
-    return podOfAnyUrl(url);
+    return parsePodFromUrl(url);
   }
 
-  private Optional<String> podOfAnyUrl(String url) {
+  private Optional<String> parsePodFromUrl(String url) {
     URI parsed;
     try {
       parsed = URI.create(url);

@@ -107,12 +107,12 @@ public record ClusterView(
   }
 
   /// Whether `spec.site.leave` is set.
-  public boolean siteLeaves() {
+  public boolean isSiteLeaving() {
     return site().filter(SiteSpec::leaves).isPresent();
   }
 
   /// The settings with which the operator connects to the members.
-  public StoreAccess access() {
+  public StoreAccess storeAccess() {
     return StoreAccess.of(names, secrets);
   }
 
@@ -168,7 +168,7 @@ public record ClusterView(
   }
 
   /// The reports of all listed members that respond, here and in other sites.
-  public Stream<MemberReport> listedReports() {
+  public Stream<MemberReport> memberReports() {
     return Stream.concat(
         membersByPod().entrySet().stream()
             .flatMap(member ->

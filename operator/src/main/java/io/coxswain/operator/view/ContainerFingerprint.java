@@ -26,7 +26,7 @@ public final class ContainerFingerprint {
   }
 
   /// The fingerprint of a StatefulSet's store container, if it has one.
-  public static Optional<String> current(StatefulSet set) {
+  public static Optional<String> ofStatefulSet(StatefulSet set) {
     return container(set).map(ContainerFingerprint::of);
   }
 

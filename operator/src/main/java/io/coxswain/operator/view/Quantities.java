@@ -16,7 +16,7 @@ public final class Quantities {
   private Quantities() {}
 
   /// Parses a quantity into base units, such as bytes or cores. Empty if the text is invalid.
-  public static Optional<BigDecimal> amount(String text) {
+  public static Optional<BigDecimal> parseAmount(String text) {
     return FORM.matcher(text).matches()
         ? Optional.of(new Quantity(text).getNumericalAmount())
         : Optional.empty();

@@ -39,7 +39,7 @@ public enum RetainedSecret {
     // A Secret written by an older operator has no owner UID, so it matches every volume.
     List<VolumeView> matching =
         earlier.stream()
-            .filter(volume -> secret.ownerUid().map(volume::belongedTo).orElse(true))
+            .filter(volume -> secret.ownerUid().map(volume::wasEverOwnedBy).orElse(true))
             .toList();
     if (matching.isEmpty()) {
       return REFUSE;

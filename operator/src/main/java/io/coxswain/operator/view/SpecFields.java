@@ -20,7 +20,7 @@ public record SpecFields(long generation, List<String> used, List<String> pruned
 
   /// Whether an older CRD has pruned fields from the spec. The operator must not act on such a
   /// spec.
-  public boolean anyPruned() {
+  public boolean hasPrunedFields() {
     return !pruned.isEmpty();
   }
 }

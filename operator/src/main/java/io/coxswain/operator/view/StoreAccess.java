@@ -17,18 +17,18 @@ public record StoreAccess(Optional<ClientIdentity> identity) {
     return new StoreAccess(
         Optional.ofNullable(secrets.get(names.operatorSecret()))
             // A corrupt Secret yields no identity until it is reissued.
-            .flatMap(secret -> identity(secret, names.clientHost())));
+            .flatMap(secret -> readIdentity(secret, names.clientHost())));
   }
 
   /// The endpoint of a peer URL. Like a member, the operator requires the peer's certificate to
   /// name the URL's host. Empty if the URL or the Secret is unusable.
   public static Optional<Endpoint> peerEndpoint(String url, SecretView secret) {
     return SiteUrls.parse(url)
-        .map(plain -> new Endpoint(plain.host(), plain.port(), identity(secret, plain.host())))
+        .map(plain -> new Endpoint(plain.host(), plain.port(), readIdentity(secret, plain.host())))
         .filter(endpoint -> endpoint.identity().isPresent());
   }
 
-  private static Optional<ClientIdentity> identity(SecretView secret, String serverName) {
+  private static Optional<ClientIdentity> readIdentity(SecretView secret, String serverName) {
     return secret
         .keyedCertificate()
         .filter(_ -> !secret.trustedCas().isEmpty())
@@ -41,7 +41,7 @@ public record StoreAccess(Optional<ClientIdentity> identity) {
   }
 
   /// The client endpoint of a pod's member; empty while its container is not running.
-  public Optional<Endpoint> endpoint(PodView pod) {
+  public Optional<Endpoint> clientEndpoint(PodView pod) {
     return pod.running()
         ? pod.address()
             .map(address ->

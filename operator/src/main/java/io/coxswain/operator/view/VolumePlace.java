@@ -31,20 +31,22 @@ public record VolumePlace(NodeSelector nodes, boolean onOneNode) {
             new VolumePlace(
                 nodes,
                 nodes.getNodeSelectorTerms().stream()
-                    .allMatch(term -> namesOneNode(term, selected))));
+                    .allMatch(term -> selectsSingleNode(term, selected))));
   }
 
   /// Whether the term matches a single node by its hostname label. Each CSI driver has its own
   /// topology label, so any other label counts too if its only value is the selected node's name.
-  private static boolean namesOneNode(NodeSelectorTerm term, Optional<String> selected) {
-    return Stream.concat(stream(term.getMatchExpressions()), stream(term.getMatchFields()))
+  private static boolean selectsSingleNode(NodeSelectorTerm term, Optional<String> selectedNode) {
+    return Stream.concat(
+            streamOrEmpty(term.getMatchExpressions()), streamOrEmpty(term.getMatchFields()))
         .filter(rule -> "In".equals(rule.getOperator()) && rule.getValues().size() == 1)
         .anyMatch(rule ->
             HOSTNAME_LABEL.equals(rule.getKey())
-                || selected.equals(Optional.of(rule.getValues().getFirst())));
+                || selectedNode.equals(Optional.of(rule.getValues().getFirst())));
   }
 
-  private static Stream<NodeSelectorRequirement> stream(List<NodeSelectorRequirement> rules) {
+  private static Stream<NodeSelectorRequirement> streamOrEmpty(
+      List<NodeSelectorRequirement> rules) {
     return Optional.ofNullable(rules).stream().flatMap(List::stream);
   }
 }

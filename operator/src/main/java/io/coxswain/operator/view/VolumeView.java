@@ -52,23 +52,23 @@ public record VolumeView(
   }
 
   /// Whether the PVC is bound to a volume.
-  public boolean bound() {
+  public boolean isBound() {
     return capacityBytes > 0;
   }
 
   /// Whether the PVC is bound or is annotated with a member ID. A PVC that a backup tool has
   /// restored stays unbound until its volume is filled or a pod uses it.
   public boolean mayHoldData() {
-    return bound() || memberId.isPresent();
+    return isBound() || memberId.isPresent();
   }
 
   /// Whether the PVC is Terminating.
-  public boolean deleting() {
+  public boolean isDeleting() {
     return deletedAt.isPresent();
   }
 
   /// Whether the StoreCluster with this UID owns the PVC, or owned it before an adoption.
-  public boolean belongedTo(String clusterUid) {
+  public boolean wasEverOwnedBy(String clusterUid) {
     return ownerUid.equals(Optional.of(clusterUid)) || previousOwnerUids.contains(clusterUid);
   }
 

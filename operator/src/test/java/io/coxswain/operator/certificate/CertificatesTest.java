@@ -34,7 +34,7 @@ class CertificatesTest {
 
   private void renew() {
     for (int pass = 0; pass < 2; pass++) {
-      cluster.secrets.putAll(Certificates.desired(ModelViews.of(cluster)));
+      cluster.secrets.putAll(Certificates.desiredSecrets(ModelViews.of(cluster)));
     }
   }
 
@@ -48,10 +48,10 @@ class CertificatesTest {
 
   @Test
   void authoritiesAreStoredBeforeTheySign() {
-    SortedMap<String, SecretView> first = Certificates.desired(ModelViews.of(cluster));
+    SortedMap<String, SecretView> first = Certificates.desiredSecrets(ModelViews.of(cluster));
     assertThat(first).containsOnlyKeys("config-ca", "config-client-ca");
     cluster.secrets.putAll(first);
-    cluster.secrets.putAll(Certificates.desired(ModelViews.of(cluster)));
+    cluster.secrets.putAll(Certificates.desiredSecrets(ModelViews.of(cluster)));
     assertThat(cluster.secrets).containsOnlyKeys(cluster.names.secrets());
     first.forEach((name, ca) -> assertThat(secret(name).data()).containsAllEntriesOf(ca.data()));
   }
@@ -59,9 +59,9 @@ class CertificatesTest {
   @Test
   void whatIsThereStays() {
     renew();
-    assertThat(Certificates.desired(ModelViews.of(cluster))).isEqualTo(cluster.secrets);
+    assertThat(Certificates.desiredSecrets(ModelViews.of(cluster))).isEqualTo(cluster.secrets);
     cluster.advance(DAY.toMillis());
-    assertThat(Certificates.desired(ModelViews.of(cluster))).isEqualTo(cluster.secrets);
+    assertThat(Certificates.desiredSecrets(ModelViews.of(cluster))).isEqualTo(cluster.secrets);
   }
 
   @Test
@@ -76,7 +76,7 @@ class CertificatesTest {
   @Test
   void anotherHostMakesAnotherCertificateAndNothingElse() {
     renew();
-    SortedMap<String, SecretView> before = Certificates.desired(ModelViews.of(cluster));
+    SortedMap<String, SecretView> before = Certificates.desiredSecrets(ModelViews.of(cluster));
     cluster.tls = TlsSpecBuilder.builder().hosts(List.of("store.example.org", "10.1.2.3")).build();
     renew();
     Set<String> changed = new HashSet<>(before.keySet());
@@ -88,7 +88,7 @@ class CertificatesTest {
   @Test
   void everythingIsRenewedWithoutAnybodyBeingRefused() {
     renew();
-    SortedMap<String, SecretView> old = Certificates.desired(ModelViews.of(cluster));
+    SortedMap<String, SecretView> old = Certificates.desiredSecrets(ModelViews.of(cluster));
     Set<String> signers = new HashSet<>();
     for (int day = 0; day < 6 * 365; day += 2) {
       cluster.advance(2 * DAY.toMillis());
@@ -97,7 +97,7 @@ class CertificatesTest {
       Handshakes.assertAccepted(cluster.secrets, old, ModelViews.of(cluster).now());
       Handshakes.assertAccepted(old, cluster.secrets, ModelViews.of(cluster).now());
       if (day % COPIED_WITHIN.toDays() == 0) {
-        old = Certificates.desired(ModelViews.of(cluster));
+        old = Certificates.desiredSecrets(ModelViews.of(cluster));
       }
     }
     assertThat(signers).as("authorities in six years").hasSize(2);
@@ -107,7 +107,7 @@ class CertificatesTest {
   @Test
   void aDeletedAuthorityIsTrustedUntilWhatItSignedIsReplaced() {
     renew();
-    SortedMap<String, SecretView> before = Certificates.desired(ModelViews.of(cluster));
+    SortedMap<String, SecretView> before = Certificates.desiredSecrets(ModelViews.of(cluster));
     cluster.advance(DAY.toMillis());
     cluster.secrets.remove("config-ca");
     cluster.secrets.remove("config-client-ca");

@@ -14,8 +14,8 @@ import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
 import io.coxswain.operator.model.Tier;
+import io.coxswain.operator.view.CertificatePlane;
 import io.coxswain.operator.view.CertificateSources;
-import io.coxswain.operator.view.Plane;
 import io.coxswain.operator.view.SecretView;
 import java.time.Duration;
 import java.time.Instant;
@@ -174,8 +174,10 @@ class ProvidedCertificatesIT {
       }
       cluster.advance(DAY.toMillis());
     }
-    for (Plane plane : Plane.values()) {
-      assertThat(secret(plane == Plane.PEER ? "config-peer-tls" : "config-client-tls").trustedCas())
+    for (CertificatePlane plane : CertificatePlane.values()) {
+      assertThat(
+              secret(plane == CertificatePlane.PEER ? "config-peer-tls" : "config-client-tls")
+                  .trustedCas())
           .isEqualTo(
               plane.source(cluster.spec()).isPresent()
                   ? List.of(signer.certificate())
@@ -193,7 +195,7 @@ class ProvidedCertificatesIT {
 
   private void passes(int count) {
     for (int pass = 0; pass < count; pass++) {
-      cluster.secrets.putAll(Certificates.desired(ModelViews.of(cluster)));
+      cluster.secrets.putAll(Certificates.desiredSecrets(ModelViews.of(cluster)));
     }
   }
 

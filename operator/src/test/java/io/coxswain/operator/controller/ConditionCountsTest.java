@@ -33,7 +33,7 @@ class ConditionCountsTest {
       ConditionCounts.registerGauges(metrics, clusters::stream);
       Map<String, String> counted =
           AVAILABLE
-              .matcher(metrics.text())
+              .matcher(metrics.scrape())
               .results()
               .collect(Collectors.toMap(found -> found.group(1), found -> found.group(2)));
       assertThat(counted).isEqualTo(Map.of("False", "2", "True", "0", "Unknown", "2"));
@@ -54,7 +54,7 @@ class ConditionCountsTest {
             cluster("{\"backup\":{}}", "{}"));
     try (OperatorMetrics metrics = new OperatorMetrics("1.2.3")) {
       ConditionCounts.registerGauges(metrics, clusters::stream);
-      assertThat(metrics.text())
+      assertThat(metrics.scrape())
           .contains(
               "{condition=\"BackupReady\",status=\"False\"} 1",
               "{condition=\"BackupReady\",status=\"Unknown\"} 1",
@@ -70,7 +70,7 @@ class ConditionCountsTest {
     try (OperatorMetrics metrics = new OperatorMetrics("1.2.3")) {
       ConditionCounts.registerGauges(metrics, clusters::stream);
 
-      assertThat(metrics.text())
+      assertThat(metrics.scrape())
           .contains(
               "{condition=\"ReplicationHealthy\",status=\"Unknown\"} 1",
               "{condition=\"TakeoverReady\",status=\"Unknown\"} 1",

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.coxswain.crd.v1alpha1.StoreCluster;
 import io.coxswain.operator.apiserver.RecordingApiServer;
-import io.coxswain.operator.schema.DefinitionCheck;
+import io.coxswain.operator.schema.CrdCheck;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
@@ -37,7 +37,7 @@ class DefinitionCheckTest {
       server.publish(
           "{\"components\":{\"schemas\":{\"dev.coxswain.v1alpha1.StoreClusterList\":{},"
               + "\"dev.coxswain.v1alpha1.StoreCluster\":%s}}}".formatted(schema));
-      return DefinitionCheck.unknownFields(client);
+      return CrdCheck.unknownFields(client);
     }
   }
 

@@ -59,7 +59,7 @@ class PodAdmissionTest {
   void aDefiniteRejectionKeepsTheMemberRunning(int code, String message) {
     changeTemplate();
     api.server.refuse(DRY_RUN, code, message);
-    assertThat(evict().refusal().orElseThrow()).contains("keeps running", message);
+    assertThat(evict().failureReason().orElseThrow()).contains("keeps running", message);
     assertThat(api.server.sent(EVICTION)).isEmpty();
 
     api.server.allow(DRY_RUN);

@@ -18,10 +18,10 @@ class RbacPermissionsTest {
     try (RecordingApiServer server = new RecordingApiServer();
         KubernetesClient client = server.client()) {
       RbacPermissions rights = new RbacPermissions(client, Set.of("team-a", "team-b"), LEASE);
-      assertThat(rights.missing()).isEmpty();
+      assertThat(rights.findMissing()).isEmpty();
       server.refuse("watch apps/statefulsets", "no");
       server.refuse("update coordination.k8s.io/leases", "no");
-      assertThat(rights.missing())
+      assertThat(rights.findMissing())
           .containsExactly(
               "watch statefulsets.apps in namespace team-a",
               "watch statefulsets.apps in namespace team-b",
@@ -34,7 +34,7 @@ class RbacPermissionsTest {
     try (RecordingApiServer server = new RecordingApiServer();
         KubernetesClient client = server.client()) {
       server.refuse("list /pods", "no");
-      assertThat(new RbacPermissions(client, Set.of(), Optional.empty()).missing())
+      assertThat(new RbacPermissions(client, Set.of(), Optional.empty()).findMissing())
           .containsExactly("list pods in all namespaces");
     }
   }

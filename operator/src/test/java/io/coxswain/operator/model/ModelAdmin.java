@@ -86,18 +86,18 @@ public class ModelAdmin implements StoreAdmin {
   }
 
   @Override
-  public MemberCallResult<MemberReport.Membership> change(
+  public MemberCallResult<MemberReport.Membership> applyChange(
       Endpoint to, long index, MembershipChange change) {
     return write(() -> cluster.acts.changeMembers(index, change), ModelViews.membership(cluster));
   }
 
   @Override
-  public MemberCallResult<AuthChange> change(Endpoint endpoint, AuthChange change) {
+  public MemberCallResult<AuthChange> applyChange(Endpoint endpoint, AuthChange change) {
     return cluster.requests.call(() -> cluster.users.respond(change));
   }
 
   @Override
-  public MemberCallResult<TenantChange> change(Endpoint endpoint, TenantChange change) {
+  public MemberCallResult<TenantChange> applyChange(Endpoint endpoint, TenantChange change) {
     return write(() -> cluster.tenants.carryOut(change), change);
   }
 

@@ -299,7 +299,7 @@ public final class ModelCluster {
         .filter(_ -> !nodes.lackFor(pod) && !onLostNodes.contains(pod) && !levels.isTooOld(pod))
         .filter(_ ->
             Optional.ofNullable(volumes.get(names.volume(pod)))
-                .filter(volume -> !volume.bound())
+                .filter(volume -> !volume.isBound())
                 .isEmpty())
         .isPresent();
   }
@@ -389,7 +389,7 @@ public final class ModelCluster {
       secrets.put(key.name(), SecretView.of(secret));
     }
     if (object instanceof ConfigMap map && key.name().equals(names.genesisConfig())) {
-      genesis = Optional.of(ConfigMaps.genesisOf(map));
+      genesis = Optional.of(ConfigMaps.parseGenesis(map));
     } else if (object instanceof ConfigMap map) {
       membersConfig = map.getData();
     } else if (object instanceof PodDisruptionBudget next) {

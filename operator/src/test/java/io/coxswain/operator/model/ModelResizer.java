@@ -39,7 +39,7 @@ public final class ModelResizer {
   /// Works on every PVC that requests more than it has.
   void work() {
     List.copyOf(cluster.volumes.values()).stream()
-        .filter(volume -> volume.bound() && volume.capacityBytes() < volume.requestedBytes())
+        .filter(volume -> volume.isBound() && volume.capacityBytes() < volume.requestedBytes())
         .forEach(volume -> cluster.disks.change(volume, changed -> work(volume, changed)));
   }
 

@@ -45,7 +45,7 @@ final class ModelRestorePod {
   boolean work() {
     ModelHelpers helpers = cluster.helpers;
     String first = cluster.names.pod(0);
-    if (ended || cluster.disks.of(first).filter(VolumeView::bound).isEmpty()) {
+    if (ended || cluster.disks.of(first).filter(VolumeView::isBound).isEmpty()) {
       return false;
     }
     boolean beside = cluster.pods.containsKey(first);

@@ -93,7 +93,7 @@ public final class ModelStorage {
 
   /// Whether a member's data is on a PVC that exists only as long as its pod.
   boolean isTerminating(String pod) {
-    return cluster.member(pod).isPresent() && isWritten(pod) && of(pod).orElseThrow().deleting();
+    return cluster.member(pod).isPresent() && isWritten(pod) && of(pod).orElseThrow().isDeleting();
   }
 
   boolean isAnyTerminating() {
@@ -166,7 +166,7 @@ public final class ModelStorage {
         .map(member -> member.pod)
         .filter(pod -> isTerminating(pod) && !isInUse(pod))
         .forEach(cluster.lost::empty);
-    cluster.volumes.values().removeIf(volume -> volume.deleting() && !isInUse(volume.pod()));
+    cluster.volumes.values().removeIf(volume -> volume.isDeleting() && !isInUse(volume.pod()));
   }
 
   /// PVC protection counts every scheduled pod, also a restore pod that has completed.

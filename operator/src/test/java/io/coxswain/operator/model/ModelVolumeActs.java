@@ -103,7 +103,7 @@ final class ModelVolumeActs {
 
   Outcome adopt(VolumeView volume, boolean fresh) {
     demand(
-        cluster.adoptExisting || !volume.bound() || !fresh,
+        cluster.adoptExisting || !volume.isBound() || !fresh,
         "took over the data on %s unasked",
         volume.name());
     demand(!volume.foreign(), "adopted %s, which belongs to another program", volume.name());
@@ -122,7 +122,7 @@ final class ModelVolumeActs {
     }
     String pod = volume.pod();
     demand(!volume.foreign(), "deleted %s, which belongs to another program", volume.name());
-    if (present.get().bound()) {
+    if (present.get().isBound()) {
       demand(cluster.member(pod).isEmpty(), "deleted the volume of the member %s", pod);
       demand(
           2 * cluster.disks.fullCopies() > cluster.voters().size(),

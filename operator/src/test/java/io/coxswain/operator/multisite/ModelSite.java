@@ -62,7 +62,7 @@ final class ModelSite {
     } catch (JsonProcessingException invalid) {
       throw new IllegalArgumentException(patch, invalid);
     }
-    StoreClusterReader.Reading reading = StoreClusterReader.spec(json);
+    StoreClusterReader.Reading reading = StoreClusterReader.parseSpec(json);
     cluster.declared = reading.spec();
     cluster.specProblems = reading.problems();
     cluster.generation++;

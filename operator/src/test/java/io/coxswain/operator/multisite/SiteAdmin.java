@@ -115,13 +115,13 @@ final class SiteAdmin extends ModelAdmin {
   }
 
   @Override
-  public MemberCallResult<MemberReport.Membership> change(
+  public MemberCallResult<MemberReport.Membership> applyChange(
       Endpoint leader, long expectedMembershipIndex, MembershipChange change) {
     return atLeader(leader, group -> group.change(site, expectedMembershipIndex, change));
   }
 
   @Override
-  public MemberCallResult<AuthChange> change(Endpoint endpoint, AuthChange change) {
+  public MemberCallResult<AuthChange> applyChange(Endpoint endpoint, AuthChange change) {
     return write(endpoint, member -> member.group.users.respond(change));
   }
 

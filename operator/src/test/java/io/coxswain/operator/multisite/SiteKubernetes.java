@@ -147,7 +147,7 @@ final class SiteKubernetes implements Workload {
     pods.values().stream().filter(pod -> !wanted.contains(pod.name)).forEach(StorePod::terminate);
     pods.values().stream().filter(StorePod::isGone).forEach(StorePod::stop);
     pods.values().removeIf(StorePod::isGone);
-    cluster.volumes.values().removeIf(one -> one.deleting() && !pods.containsKey(one.pod()));
+    cluster.volumes.values().removeIf(one -> one.isDeleting() && !pods.containsKey(one.pod()));
     for (String name : wanted) {
       cluster.disks.claim(name);
       pods.computeIfAbsent(name, _ -> new StorePod(site, name));

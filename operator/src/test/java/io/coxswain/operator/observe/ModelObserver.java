@@ -40,19 +40,19 @@ public class ModelObserver extends Observer {
   /// Invalidates the cache after any change, as a watch of all objects would.
   public void watch(FailedRead failsNext) {
     failed = failsNext;
-    if (hasCachedRead(cluster.names) && !lastRead.equals(readResource(cluster.names))) {
+    if (hasCachedRead(cluster.names) && !lastRead.equals(readResourceOnly(cluster.names))) {
       invalidateCache(cluster.names);
     }
   }
 
   @Override
   Optional<RecentReads.Found> readLive(ClusterNames names) {
-    lastRead = readResource(names);
+    lastRead = readResourceOnly(names);
     return lastRead;
   }
 
   @Override
-  Optional<RecentReads.Found> readResource(ClusterNames names) {
+  Optional<RecentReads.Found> readResourceOnly(ClusterNames names) {
     return Optional.of(new RecentReads.Found(resource(), objects()));
   }
 

@@ -18,7 +18,7 @@ class PodBlockersTest {
   @Test
   void thePodsThatCannotRunAreNamedWithTheWordsOfWhoeverHindersThem() {
     assertThat(
-            PodBlockers.of(
+            PodBlockers.reasonsByPod(
                 List.of(
                     unschedulable("config-0", "2026-01-01T00:00:00Z"),
                     unschedulable("config-1", "2026-01-01T00:00:58Z"),

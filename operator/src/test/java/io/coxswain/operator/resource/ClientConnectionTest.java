@@ -12,9 +12,9 @@ import io.coxswain.operator.certificate.Certificates;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
+import io.coxswain.operator.view.CertificatePlane;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.ObjectView;
-import io.coxswain.operator.view.Plane;
 import io.coxswain.operator.view.SecretView;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -112,9 +112,9 @@ class ClientConnectionTest {
     ClusterView view = settle();
     assertThat(PodRevision.of(view)).isNotEqualTo(revision);
     assertThat(flags(view)).anyMatch(flag -> flag.endsWith(".svc:2379,https://a.test:443"));
-    assertThat(CertificateProfile.of(view, Plane.SERVER).hosts()).contains("a.test");
+    assertThat(CertificateProfile.of(view, CertificatePlane.SERVER).hosts()).contains("a.test");
     assertThat(connection().externalEndpoints()).containsExactly("https://a.test:443");
-    var service = Services.client(view).getSpec();
+    var service = Services.clientService(view).getSpec();
     assertThat(service.getPorts().getFirst().getNodePort()).isEqualTo(32379);
     assertThat(service.getLoadBalancerSourceRanges()).containsExactly("10.0.0.0/8");
   }
@@ -136,13 +136,14 @@ class ClientConnectionTest {
                     Optional.empty(),
                     List.of(),
                     hosts)));
-    assertThat(CertificateProfile.of(view, Plane.SERVER).hosts()).containsAll(hosts);
-    Map<String, SecretView> issued = Certificates.desired(view);
-    assertThat(Certificates.desired(view.withSecrets(issued))).isEqualTo(issued);
+    assertThat(CertificateProfile.of(view, CertificatePlane.SERVER).hosts()).containsAll(hosts);
+    Map<String, SecretView> issued = Certificates.desiredSecrets(view);
+    assertThat(Certificates.desiredSecrets(view.withSecrets(issued))).isEqualTo(issued);
     assertThat(PodRevision.of(view)).isEqualTo(PodRevision.of(before));
     TlsSpec external = Serialization.unmarshal("server: {issuerRef: {name: i}}", TlsSpec.class);
     assertThat(
-            CertificateProfile.of(view.withSpec(view.spec().withTls(external)), Plane.SERVER)
+            CertificateProfile.of(
+                    view.withSpec(view.spec().withTls(external)), CertificatePlane.SERVER)
                 .hosts())
         .doesNotContainAnyElementsOf(hosts);
   }

@@ -51,7 +51,7 @@ class ReadinessTest {
   @Test
   void membersThatAreNotReadyFindEachOther() {
     assertThat(set.getPodManagementPolicy()).isEqualTo("Parallel");
-    assertThat(Services.peers(view).getSpec().getPublishNotReadyAddresses()).isTrue();
+    assertThat(Services.peerService(view).getSpec().getPublishNotReadyAddresses()).isTrue();
     assertThat(set.getServiceName()).isEqualTo(view.names().peerService());
   }
 }

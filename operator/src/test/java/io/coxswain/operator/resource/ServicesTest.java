@@ -26,7 +26,7 @@ class ServicesTest {
             .withAnnotations(Map.of("lb/internal", "true"))
             .withIpFamilyPolicy("PreferDualStack")
             .withIpFamilies(List.of("IPv6"));
-    Service client = Services.client(ModelViews.of(cluster));
+    Service client = Services.clientService(ModelViews.of(cluster));
     assertThat(client.getMetadata().getAnnotations()).containsEntry("lb/internal", "true");
     assertThat(client.getSpec().getType()).isEqualTo("LoadBalancer");
     assertThat(client.getSpec().getIpFamilyPolicy()).isEqualTo("PreferDualStack");
@@ -36,7 +36,7 @@ class ServicesTest {
   /// What nobody asks for is left to Kubernetes, and to whoever else may have set it.
   @Test
   void whatIsNotAskedForIsNotApplied() {
-    Service client = Services.client(ModelViews.of(cluster));
+    Service client = Services.clientService(ModelViews.of(cluster));
     assertThat(client.getMetadata().getAnnotations()).isNullOrEmpty();
     assertThat(client.getSpec().getType()).isNull();
     assertThat(client.getSpec().getIpFamilyPolicy()).isNull();
@@ -48,8 +48,8 @@ class ServicesTest {
     ClusterView view = ModelViews.of(cluster);
     assertThat(
             List.of(
-                Services.client(view),
-                Services.peers(view),
+                Services.clientService(view),
+                Services.peerService(view),
                 Services.forAuxiliaryPod(view, AuxiliaryPod.BACKUP)))
         .flatMap(service -> service.getSpec().getPorts())
         .extracting(ServicePort::getAppProtocol)
@@ -59,7 +59,7 @@ class ServicesTest {
   @Test
   void anExistingServiceIsUpdatedWithoutARestart() {
     ModelCluster running = ModelCluster.atRest(3);
-    Service wanted = Services.client(ModelViews.of(running));
+    Service wanted = Services.clientService(ModelViews.of(running));
     running.apply(
         wanted.edit().editSpec().editFirstPort().withAppProtocol(null).endPort().endSpec().build());
     Map<String, ModelPod> pods = Map.copyOf(running.pods);

@@ -68,7 +68,7 @@ class StoreFlagsTest {
     String before = revision();
     cluster.genesis =
         Optional.of(
-            ConfigMaps.genesisOf(
+            ConfigMaps.parseGenesis(
                 new ConfigMapBuilder().addToData("members", "config-0,config-1,config-2").build()));
     assertThat(flags()).noneMatch(flag -> flag.contains("corrupt"));
     assertThat(revision()).isEqualTo(before);

@@ -57,7 +57,7 @@ class PatternRulesTest {
   }
 
   private static StoreClusterReader.Reading read(String fields) {
-    return StoreClusterReader.spec(
+    return StoreClusterReader.parseSpec(
         Serialization.unmarshal("storage: {size: 1Gi}\n" + fields, JsonNode.class));
   }
 }

@@ -11,6 +11,6 @@ public final class ReadBack {
   private ReadBack() {}
 
   public static StoreClusterStatus of(ClusterNames names, StoreClusterStatus written) {
-    return StoreClusterReader.status(names, JSON.valueToTree(written)).status();
+    return StoreClusterReader.parseStatus(names, JSON.valueToTree(written)).status();
   }
 }

@@ -111,6 +111,6 @@ class StatusCheckTest {
   }
 
   private static StoreClusterStatus read(JsonNode json) {
-    return StoreClusterReader.status(NAMES, json).status();
+    return StoreClusterReader.parseStatus(NAMES, json).status();
   }
 }

@@ -30,7 +30,7 @@ class GitOpsStatesTest {
   void theCommittedStatesAreCurrent() throws IOException {
     ModelCluster edited = after(0, c -> c.generation++);
     ModelCluster failing = after(0, _ -> {});
-    failing.status = StatusAssembler.afterFailure(ModelViews.of(failing), "forbidden");
+    failing.status = StatusAssembler.assembleAfterFailure(ModelViews.of(failing), "forbidden");
     ModelCluster created = ModelCluster.applied(3);
     new ModelWorld(created).pass();
     String states =

@@ -50,7 +50,8 @@ class StatusAssemblerTest {
 
   @Test
   void readyIsTheFirstConditionAlsoAfterAFailedReconcile() {
-    StoreClusterStatus failed = StatusAssembler.afterFailure(ModelViews.of(cluster), "timeout");
+    StoreClusterStatus failed =
+        StatusAssembler.assembleAfterFailure(ModelViews.of(cluster), "timeout");
 
     assertThat(cluster.status.conditions())
         .extracting(Condition::type)

@@ -235,7 +235,7 @@ class SummaryTest {
 
   @Test
   void aFailingReconcileIsNotReady() {
-    cluster.status = StatusAssembler.afterFailure(ModelViews.of(cluster), "forbidden");
+    cluster.status = StatusAssembler.assembleAfterFailure(ModelViews.of(cluster), "forbidden");
     assertThat(summary()).isEqualTo("Reconciling PassFailed");
   }
 

@@ -91,7 +91,7 @@ class FullMemberTest {
   @Test
   void saysNoInItsOwnWords() {
     answerWith("409 Conflict", "{\"code\":10,\"message\":\"the member list has changed\"}");
-    assertThat(store.change(member, 3, new MembershipChange.Remove(new MemberId(1))))
+    assertThat(store.applyChange(member, 3, new MembershipChange.Remove(new MemberId(1))))
         .isEqualTo(
             new MemberCallResult.Refused<>(
                 MemberCallResult.Refusal.STALE, "the member list has changed"));

@@ -16,7 +16,7 @@ class TuningWireTest {
     for (int i = 0; i < 20; i++) {
       wire.addFurtherFindings(finding("NetworkSlow", true));
     }
-    assertThat(TuningWire.tuning(wire.build()).findings())
+    assertThat(TuningWire.toTuning(wire.build()).findings())
         .hasSize(16)
         .last()
         .extracting(Tuning.Finding::cause)

@@ -58,10 +58,10 @@ class WireTest {
   @Test
   void aMemberThatReportsNoFeatureLevelHasTheFirst() {
     DescribeResponse.Builder response = DescribeResponse.newBuilder();
-    assertThat(Wire.report(response.build()).featureLevel())
+    assertThat(Wire.toMemberReport(response.build()).featureLevel())
         .isEqualTo(new MemberReport.FeatureLevel(1, 1));
     response.getIdentityBuilder().setFeatureLevel(3).setClusterFeatureLevel(2);
-    assertThat(Wire.report(response.build()).featureLevel())
+    assertThat(Wire.toMemberReport(response.build()).featureLevel())
         .isEqualTo(new MemberReport.FeatureLevel(3, 2));
   }
 
@@ -73,7 +73,9 @@ class WireTest {
             .addAlarms(AlarmMember.newBuilder().setMemberID(2).setAlarm(AlarmType.CORRUPT))
             .build();
     MemberReport.Space read =
-        Wire.report(DescribeResponse.newBuilder().setSpace(space).build()).space().orElseThrow();
+        Wire.toMemberReport(DescribeResponse.newBuilder().setSpace(space).build())
+            .space()
+            .orElseThrow();
     assertThat(read.fullMembers()).containsExactly(new MemberId(1));
     assertThat(read.corruptMembers()).containsExactly(new MemberId(2));
   }
@@ -81,7 +83,7 @@ class WireTest {
   @Test
   void figuresThatCannotBeCostNothingElse() {
     Link link = Link.newBuilder().setMemberId(7).setRttP99Nanos(-1).setLoss(Double.NaN).build();
-    MemberReport report = Wire.report(DescribeResponse.newBuilder().addLinks(link).build());
+    MemberReport report = Wire.toMemberReport(DescribeResponse.newBuilder().addLinks(link).build());
     assertThat(report.links().getFirst().p99Nanos()).isZero();
   }
 

@@ -46,7 +46,7 @@ public record Endpoints(
             NettyChannelBuilder.forAddress(
                     new InetSocketAddress(address, url.getPort() < 0 ? CLIENT_PORT : url.getPort()),
                     channelCredentials(url))
-                .intercept(Login.of(credentials))
+                .intercept(Login.interceptorsFor(credentials))
                 .overrideAuthority(Objects.requireNonNullElse(serverName, url.getHost()))
                 .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
                 .maxInboundMessageSize(Integer.MAX_VALUE)

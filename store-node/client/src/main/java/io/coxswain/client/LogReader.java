@@ -20,7 +20,7 @@ public final class LogReader implements AutoCloseable {
   private final LongFunction<MemberCall<ReadLogResponse>> requests;
   private int readsAtLeader;
 
-  /// @param requests creates the call that reads from a given index, based on [#request]. The call
+  /// @param requests creates the call that reads from a given index, based on [#readLogCall]. The call
   ///     may throw to reject a response.
   public LogReader(Connection connection, LongFunction<MemberCall<ReadLogResponse>> requests) {
     this.connection = connection;
@@ -28,7 +28,7 @@ public final class LogReader implements AutoCloseable {
   }
 
   /// @param fromIndex the first index to read, or 0 to get only the cluster's position
-  public static MemberCall<ReadLogResponse> request(long fromIndex, Duration timeout) {
+  public static MemberCall<ReadLogResponse> readLogCall(long fromIndex, Duration timeout) {
     ReadLogRequest request = ReadLogRequest.newBuilder().setFromIndex(fromIndex).build();
     return MemberCall.of(LogGrpc.getReadMethod(), request, timeout);
   }

@@ -35,7 +35,7 @@ final class Login implements ClientInterceptor {
   }
 
   /// Returns the login interceptor, or an empty list if the credentials have no username.
-  static List<ClientInterceptor> of(ClientCredentials credentials) throws IOException {
+  static List<ClientInterceptor> interceptorsFor(ClientCredentials credentials) throws IOException {
     String password = credentials.read(ClientCredentials.PASSWORD).orElse("");
     Optional<String> previous =
         readPreviousPassword(credentials).filter(found -> !found.equals(password));

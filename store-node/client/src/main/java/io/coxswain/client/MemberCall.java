@@ -33,7 +33,7 @@ public interface MemberCall<T> {
   }
 
   /// A `HashKV` that bypasses the member's cached hashes.
-  static MemberCall<HashKVResponse> freshHash(long revision, Duration timeout) {
+  static MemberCall<HashKVResponse> uncachedHashKv(long revision, Duration timeout) {
     return member ->
         MaintenanceGrpc.newBlockingStub(member)
             .withInterceptors(FreshHash.interceptor())

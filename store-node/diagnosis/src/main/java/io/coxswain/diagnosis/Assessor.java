@@ -36,7 +36,7 @@ public record Assessor(
   public record Result(Assessment assessment, Optional<Timing> change) {}
 
   /// @throws IllegalArgumentException if no timing fits the policy
-  public static TempoBounds bounds(TimingPolicy policy) {
+  public static TempoBounds timeoutBounds(TimingPolicy policy) {
     return TempoBounds.of(
         policy.getMinHeartbeatMillis(),
         policy.getMaxElectionMillis(),
@@ -50,15 +50,16 @@ public record Assessor(
   public Result assess(Assessment before) {
     boolean disturbed =
         changing
-            || cluster.members().keySet().stream().anyMatch(cluster::isSettling)
+            || cluster.members().keySet().stream().anyMatch(cluster::isStartingOrCatchingUp)
             || StallHistory.isWarmUpProlonged(before.getMemory(), cluster);
     StallHistory history =
-        StallHistory.advance(before.getMemory(), cluster, timing, disturbed, elapsedMillis);
+        StallHistory.updateFromTelemetry(
+            before.getMemory(), cluster, timing, disturbed, elapsedMillis);
     PlannerInput input = new PlannerInput(cluster);
-    TempoBounds bounds = bounds(before.getPolicy());
-    Limits limits =
-        new Limits(timing.heartbeatMillis(), timing.electionMillis(), bounds.profile(), 1);
-    Measurements measured = input.measurements(history, leases, limits);
+    TempoBounds bounds = timeoutBounds(before.getPolicy());
+    Thresholds limits =
+        new Thresholds(timing.heartbeatMillis(), timing.electionMillis(), bounds.profile(), 1);
+    Measurements measured = input.toMeasurements(history, leases, limits);
     TempoPlan plan =
         TempoPlanner.plan(
             new TempoInput(measured, timing, bounds, disturbed, elapsedMillis),
@@ -75,9 +76,10 @@ public record Assessor(
         Assessment.newBuilder()
             .setPolicy(before.getPolicy())
             .setTarget(toProposal(plan.target()))
-            .setChange(change.map(this::toProposal).orElse(lastChange(before, plan.target())))
+            .setChange(
+                change.map(this::toProposal).orElse(lastTimeoutChange(before, plan.target())))
             .addAllLeftOutIds(excluded)
-            .addAllUnfitIds(Fitness.ineligibleVoters(cluster, far))
+            .addAllUnfitIds(LeaderEligibility.ineligibleVoters(cluster, far))
             .setComplete(measured.isComplete())
             .setEpoch(epoch)
             .setTerm(term)
@@ -97,7 +99,7 @@ public record Assessor(
 
   /// Returns the record of the last timeout change. If the reason for that change is missing or
   /// outdated and the current timeouts equal `target`, the record gets the reason from `target`.
-  private TimingProposal lastChange(Assessment before, Target target) {
+  private TimingProposal lastTimeoutChange(Assessment before, Target target) {
     TimingProposal last = before.getChange();
     // The record of a timeout change is lost if a leader transfer directly follows the change.
     boolean missed = before.getPolicy().getAutomatic() && last.getEpoch() < epoch;

@@ -33,7 +33,7 @@ public record ClusterTelemetry(
       return measured.getMemberId();
     }
 
-    List<Long> ends() {
+    List<Long> memberIds() {
       return List.of(from, to());
     }
   }
@@ -66,7 +66,7 @@ public record ClusterTelemetry(
 
   /// Whether the member is starting or catching up. Older versions do not report this, so the
   /// uptime is checked too. False for a member without telemetry.
-  public boolean isSettling(long id) {
+  public boolean isStartingOrCatchingUp(long id) {
     return members.containsKey(id)
         && (telemetryOf(id).getSettling() || telemetryOf(id).getUptimeMillis() < WARM_UP_MILLIS);
   }
@@ -79,7 +79,7 @@ public record ClusterTelemetry(
         Arrays.stream(ids)
             .filter(members::containsKey)
             .anyMatch(id ->
-                isSettling(id)
+                isStartingOrCatchingUp(id)
                     || peaks.getNewestAgeMillis()
                         > telemetryOf(id).getUptimeMillis() - WARM_UP_MILLIS);
     return temporary ? 0 : peaks.getRecurringMillis();

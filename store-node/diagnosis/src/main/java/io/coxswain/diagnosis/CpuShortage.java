@@ -8,7 +8,7 @@ import io.coxswain.api.telemetry.Telemetry;
 import java.util.Optional;
 
 /// Whether a member is short of CPU, and why.
-record CpuShortage(Telemetry measured, Limits limits) {
+record CpuShortage(Telemetry measured, Thresholds limits) {
   private static final double THROTTLED_SHARE_MAX = 0.25;
   private static final double STEAL_SHARE_MAX = 0.2;
   private static final double PRESSURE_MAX = 0.5;
@@ -64,7 +64,7 @@ record CpuShortage(Telemetry measured, Limits limits) {
   }
 
   /// The fraction of time that the member is denied CPU, according to the worst of four metrics.
-  double starvedShare() {
+  double starvedTimeFraction() {
     HostTelemetry host = measured.getHost();
     return Math.max(
         Math.max(host.getThrottledShare(), host.getStealShare()),

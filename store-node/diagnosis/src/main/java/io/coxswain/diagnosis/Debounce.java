@@ -24,18 +24,21 @@ record Debounce(Assessment before, Assessment.Builder next, long elapsedMillis, 
 
   private static final long END_MILLIS = 20_000;
 
-  /// @param beyond the finding under the normal thresholds
-  /// @param near the finding under the lower thresholds that keep a finding active
+  /// @param aboveRaiseLimit the finding under the normal thresholds
+  /// @param aboveClearLimit the finding under the lower thresholds that keep a finding active
   /// @return the finding that is active after this round
   Optional<Finding> updateFinding(
-      Subject subject, Optional<Finding> beyond, Optional<Finding> near) {
+      Subject subject, Optional<Finding> aboveRaiseLimit, Optional<Finding> aboveClearLimit) {
     Optional<Finding> found = find(subject, Findings.of(before));
     boolean worse =
-        beyond.isPresent()
-            && (found.isEmpty() || (beyond.get().getHarmful() && !found.get().getHarmful()));
+        aboveRaiseLimit.isPresent()
+            && (found.isEmpty()
+                || (aboveRaiseLimit.get().getHarmful() && !found.get().getHarmful()));
     Optional<Finding> begun =
-        worse ? raiseIfPersistent(subject, beyond.orElseThrow()) : Optional.empty();
-    return begun.or(() -> found.flatMap(old -> keepOrClear(subject.cause(), old, beyond, near)));
+        worse ? raiseIfPersistent(subject, aboveRaiseLimit.orElseThrow()) : Optional.empty();
+    return begun.or(() ->
+        found.flatMap(
+            old -> keepOrClearFinding(subject.cause(), old, aboveRaiseLimit, aboveClearLimit)));
   }
 
   private Optional<Finding> raiseIfPersistent(Subject subject, Finding seen) {
@@ -58,15 +61,21 @@ record Debounce(Assessment before, Assessment.Builder next, long elapsedMillis, 
     };
   }
 
-  private Optional<Finding> keepOrClear(
-      Cause cause, Finding old, Optional<Finding> beyond, Optional<Finding> near) {
+  private Optional<Finding> keepOrClearFinding(
+      Cause cause,
+      Finding old,
+      Optional<Finding> aboveRaiseLimit,
+      Optional<Finding> aboveClearLimit) {
     // If longer timeouts can resolve the finding, clear it at the normal threshold instead of the
     // lower one. Timeout tuning ignores delays between the two thresholds, so such a delay would
     // otherwise keep the finding active forever.
     boolean retimed = cause.isMitigatedByLongerTimeout() && before.getEpoch() != next.getEpoch();
     boolean exact =
         retimed || (cause.isMitigatedByLongerTimeout() && next.getPolicy().getAutomatic());
-    Optional<Finding> now = old.getHarmful() ? (exact ? beyond : near) : beyond.or(() -> near);
+    Optional<Finding> now =
+        old.getHarmful()
+            ? (exact ? aboveRaiseLimit : aboveClearLimit)
+            : aboveRaiseLimit.or(() -> aboveClearLimit);
     long pending = old.getPendingMillis() + elapsedMillis;
     if (now.isPresent() && now.get().getHarmful() && !old.getHarmful()) {
       return Optional.of(old);

@@ -22,22 +22,26 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
       Set.of(Cause.NETWORK_SLOW, Cause.NETWORK_JITTER, Cause.UNKNOWN_DELAY);
 
   /// One finding for each cause and culprit, the worst first.
-  Map<Subject, Finding> findings(Limits limits) {
+  Map<Subject, Finding> findings(Thresholds limits) {
     List<Symptom> all = symptoms(limits).toList();
     Map<Subject, Finding> found = new LinkedHashMap<>();
     all.stream()
-        .filter(symptom -> symptom.cause() != Cause.TIMING_TOO_TIGHT || !isTuned(limits))
+        .filter(symptom ->
+            symptom.cause() != Cause.TIMING_TOO_TIGHT || !isTunedTimeoutSufficient(limits))
         .filter(symptom -> all.stream().noneMatch(other -> explains(other, symptom)))
         .sorted(
-            Comparator.comparing(Symptom::harmful).thenComparingDouble(Symptom::size).reversed())
+            Comparator.comparing(Symptom::harmful)
+                .thenComparingDouble(Symptom::magnitude)
+                .reversed())
         .forEachOrdered(symptom ->
             found.computeIfAbsent(
-                new Subject(symptom.cause(), culprit(symptom)), _ -> toFinding(symptom, limits)));
+                new Subject(symptom.cause(), culpritName(symptom)),
+                _ -> toFinding(symptom, limits)));
     return found;
   }
 
   /// Whether automatic tuning is on and does not need a longer election timeout.
-  private boolean isTuned(Limits limits) {
+  private boolean isTunedTimeoutSufficient(Thresholds limits) {
     return plan.getPolicy().getAutomatic()
         && plan.getTarget().getElectionMillis() <= limits.electionMillis();
   }
@@ -57,13 +61,13 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
 
   /// Names the member or link that has the symptom. For a round-trip symptom the names are sorted,
   /// so that both directions of a link produce one finding.
-  private String culprit(Symptom symptom) {
+  private String culpritName(Symptom symptom) {
     Stream<String> names = symptom.members().stream().map(cluster::name);
     return (ROUND_TRIP_CAUSES.contains(symptom.cause()) ? names.sorted() : names)
         .collect(Collectors.joining(" to "));
   }
 
-  private Stream<Symptom> symptoms(Limits limits) {
+  private Stream<Symptom> symptoms(Thresholds limits) {
     Stream<Symptom> ofMembers =
         cluster.members().keySet().stream()
             .flatMap(id -> new MemberRules(cluster, id, limits).symptoms());
@@ -81,10 +85,10 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
         Stream.concat(ofMembers, flapping), new LinkRules(cluster, limits).symptoms());
   }
 
-  private Finding toFinding(Symptom symptom, Limits limits) {
+  private Finding toFinding(Symptom symptom, Thresholds limits) {
     return Finding.newBuilder()
         .setCause(symptom.cause().label())
-        .setCulprit(culprit(symptom))
+        .setCulprit(culpritName(symptom))
         .setHarmful(symptom.harmful())
         .setEvidence(symptom.evidence())
         .setAction(describeAction(symptom, limits))
@@ -92,7 +96,7 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
         .build();
   }
 
-  private String describeAction(Symptom symptom, Limits limits) {
+  private String describeAction(Symptom symptom, Thresholds limits) {
     Optional<String> ineligible =
         firstAffectedMemberIn(symptom, plan.getUnfitIdsList())
             .map(name -> name + " is ineligible to lead");
@@ -117,7 +121,7 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
     };
   }
 
-  private String describeTuningAction(Symptom symptom, Limits limits) {
+  private String describeTuningAction(Symptom symptom, Thresholds limits) {
     if (!symptom.harmful()) {
       return "the current timeouts tolerate it";
     }
@@ -147,10 +151,11 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
 
   /// Formats timeouts that are long enough to clear the finding. The planner's target may be too
   /// short for that, because the planner tolerates delays that cause no election.
-  private String formatSufficientTimeouts(Symptom symptom, Limits limits) {
+  private String formatSufficientTimeouts(Symptom symptom, Thresholds limits) {
     long election =
         Math.max(
-            plan.getTarget().getElectionMillis(), Ladder.roundUpElectionTimeout(symptom.size()));
+            plan.getTarget().getElectionMillis(),
+            Ladder.roundUpElectionTimeout(symptom.magnitude()));
     return limits.heartbeatMillis() + "/" + election + " ms";
   }
 

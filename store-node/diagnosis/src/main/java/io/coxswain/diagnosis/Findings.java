@@ -45,12 +45,12 @@ public record Findings(
     Diagnosis diagnosis = new Diagnosis(cluster, next.build());
     long heartbeat = Math.min(timing.heartbeatMillis(), next.getTarget().getHeartbeatMillis());
     Map<Subject, Finding> beyond =
-        diagnosis.findings(new Limits(heartbeat, timing.electionMillis(), profile, 1));
+        diagnosis.findings(new Thresholds(heartbeat, timing.electionMillis(), profile, 1));
     Map<Subject, Finding> near =
         before.getFindingsCount() == 0
             ? beyond
             : diagnosis.findings(
-                new Limits(heartbeat, timing.electionMillis(), profile, CLEAR_THRESHOLD_SCALE));
+                new Thresholds(heartbeat, timing.electionMillis(), profile, CLEAR_THRESHOLD_SCALE));
     // Within each cause, the worst findings come first and those about to clear come last.
     Set<Subject> subjects = new LinkedHashSet<>(beyond.keySet());
     of(before).forEach(finding -> Subject.of(finding).ifPresent(subjects::add));

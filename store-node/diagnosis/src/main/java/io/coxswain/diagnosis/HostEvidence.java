@@ -7,7 +7,7 @@ import io.coxswain.api.telemetry.Telemetry;
 /// Estimates how much of a measured delay is due to a member's process pauses and CPU waits.
 ///
 /// @param lastMinute whether to consider only the last minute, instead of the last five minutes
-record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
+record HostEvidence(Telemetry measured, Thresholds limits, boolean lastMinute) {
   /// A pause or a retransmission explains a delay of up to this multiple of its length.
   static final double EXPLAINED_MARGIN = 1.25;
 
@@ -53,12 +53,12 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
   /// times.
   private static final long LAST_MINUTE_AGE_MILLIS_MAX = 45_000;
 
-  HostEvidence(Telemetry measured, Limits limits) {
+  HostEvidence(Telemetry measured, Thresholds limits) {
     this(measured, limits, false);
   }
 
   /// Returns a view that considers only the last minute.
-  HostEvidence inLastMinute() {
+  HostEvidence limitToLastMinute() {
     return new HostEvidence(measured, limits, true);
   }
 
@@ -66,7 +66,7 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
   /// the last minute, because an older pause cannot have caused them.
   ///
   /// @param reporter the telemetry that contains the delays
-  HostEvidence forPeriodOf(Peaks delays, Telemetry reporter) {
+  HostEvidence limitToPeriodOf(Peaks delays, Telemetry reporter) {
     long age = delays.getRecurringAgeMillis();
     return new HostEvidence(
         measured, limits, age > 0 && age + reporter.getAgeMillis() < LAST_MINUTE_AGE_MILLIS_MAX);
@@ -88,9 +88,9 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
       return cpuShortage().isPresent();
     }
     Peaks waits = measured.getCpuWaits();
-    HostEvidence meanwhile = forPeriodOf(measured.getPauses(), measured);
+    HostEvidence meanwhile = limitToPeriodOf(measured.getPauses(), measured);
     double explained =
-        isOftenStopped()
+        isProcessOftenPaused()
             ? meanwhile.recurringPeakMillis(waits) / WAITED_SHARE_MIN
             : Math.max(
                 SLOWED_COLLECTION_MILLIS,
@@ -100,20 +100,21 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
 
   /// Whether a current or past CPU shortage caused the recurring pauses. Infrequent pauses still
   /// count as recurring after the shortage has ended.
-  boolean pausesAreCpuWaits() {
+  boolean arePausesDueToCpuShortage() {
     if (cpuShortage().isPresent()) {
       return cpuExplainsPauses();
     }
     double pause = measured.getPauses().getRecurringMillis();
-    return inLastMinute().longestPeakMillis(measured.getPauses()) < pause / 2
+    return limitToLastMinute().longestPeakMillis(measured.getPauses()) < pause / 2
         && pause <= WAITS_IN_A_ROW * measured.getCpuWaits().getLongestMillis();
   }
 
-  private boolean isOftenStopped() {
+  private boolean isProcessOftenPaused() {
     HostTelemetry host = measured.getHost();
     boolean starved =
         host.getRunQueueShare() > STARVED_SHARE * (1 - host.getStoppedShare())
-            || inLastMinute().recurringPeakMillis(measured.getCpuWaits()) > STARVED_WAIT_MILLIS;
+            || limitToLastMinute().recurringPeakMillis(measured.getCpuWaits())
+                > STARVED_WAIT_MILLIS;
     return !starved
         && limits.exceeds(
             host.getStoppedShare() - host.getThrottledShare() - host.getStealShare(),
@@ -126,42 +127,42 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
   }
 
   /// The longest delay that one pause of the member explains.
-  double explainedByPauseMillis() {
+  double maxDelayFromPauseMillis() {
     return EXPLAINED_MARGIN * longestPeakMillis(measured.getPauses());
   }
 
   /// The longest delay that the member's pauses and CPU waits can explain.
-  double explainedDelayMillis() {
+  double maxHostDelayMillis() {
     double waits =
         cpuShortage().isPresent()
             ? cpuWaitsPerTask() * Math.max(WAIT_MILLIS_MIN, cpuPauseMillis())
             : 0;
-    return Math.max(explainedByPauseMillis(), waits);
+    return Math.max(maxDelayFromPauseMillis(), waits);
   }
 
   /// Returns the longest delay that the member's longest CPU waits can explain, or 0 if
   /// `lastMinute` is set. Unlike recurring waits, the longest waits are still reported after a CPU
   /// shortage has ended, so they can explain older delays.
-  double explainedByLongestWaitsMillis() {
+  double maxDelayFromLongestCpuWaitsMillis() {
     return lastMinute ? 0 : WAITS_IN_A_ROW * longestPeakMillis(measured.getCpuWaits());
   }
 
   /// Returns `millis`, or 0 if the member's pauses and CPU waits explain a delay of that length.
-  double unexplainedMillis(double millis) {
-    return millis > explainedDelayMillis() ? millis : 0;
+  double zeroIfExplainedByHost(double millis) {
+    return millis > maxHostDelayMillis() ? millis : 0;
   }
 
   /// The p99 fsync latency of the last minute, or 0 if pauses or CPU waits explain it. It is
   /// compared with the longest CPU waits, even non-recurring ones, because those affect the slowest
   /// fsyncs.
   double unexplainedFsyncP99Millis() {
-    HostEvidence recent = inLastMinute();
+    HostEvidence recent = limitToLastMinute();
     double waits =
         cpuShortage().isPresent()
             ? WAITS_IN_A_ROW * recent.longestPeakMillis(measured.getCpuWaits())
             : 0;
     double tail = measured.getDisk().getRecentMillis();
-    return tail > waits ? recent.unexplainedMillis(tail) : 0;
+    return tail > waits ? recent.zeroIfExplainedByHost(tail) : 0;
   }
 
   /// The duration of the fastest recent fsync, or 0 if the host explains it. CPU waits vary in
@@ -169,11 +170,11 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
   double unexplainedFsyncMinMillis() {
     double floor = measured.getDisk().getFloorMillis();
     if (!measured.hasCpuWaits() || cpuShortage().hasThrottlingOrSteal()) {
-      return inLastMinute().unexplainedMillis(floor);
+      return limitToLastMinute().zeroIfExplainedByHost(floor);
     }
     double share = Math.min(RUN_QUEUE_SHARE_CAP, measured.getHost().getRunQueueShare());
     double usualWait = SLEEP_MILLIS * share / (1 - share);
-    double recurringWait = inLastMinute().recurringPeakMillis(measured.getCpuWaits());
+    double recurringWait = limitToLastMinute().recurringPeakMillis(measured.getCpuWaits());
     return floor > Math.max(WAITS_PER_SYNC * usualWait, recurringWait) ? floor : 0;
   }
 

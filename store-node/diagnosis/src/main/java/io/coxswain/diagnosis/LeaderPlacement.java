@@ -27,7 +27,7 @@ public final class LeaderPlacement {
   private final WriteLatency latency;
 
   private record Candidate(long id, Site site, double millis) {
-    boolean isPreferred() {
+    boolean isInPreferredSite() {
       return site.getRole() == Site.Role.PREFERRED;
     }
   }
@@ -56,7 +56,7 @@ public final class LeaderPlacement {
   Placement plan(Placement before, long elapsedMillis) {
     Placement.Builder next = Placement.newBuilder();
     siteNames(cluster).forEach(name -> next.addSites(measureSite(name)));
-    betterLeader(cluster.voters())
+    findBetterLeader(cluster.voters())
         .ifPresent(better -> {
           next.setTarget(better.site().getName());
           if (next.getTarget().equals(before.getTarget())) {
@@ -70,35 +70,35 @@ public final class LeaderPlacement {
   ///
   /// @param caughtUp the voters that could take over immediately
   public Optional<Long> chooseSuccessor(Placement placement, List<Long> caughtUp) {
-    return betterLeader(
+    return findBetterLeader(
             caughtUp.stream().filter(id -> isInSite(placement.getTarget(), id)).toList())
         .filter(better ->
             placement.getTargetMillis()
-                >= (isPreferredToSelf(better) ? PREFERENCE_HOLD_MILLIS : GAIN_HOLD_MILLIS))
+                >= (isInBetterSiteThanSelf(better) ? PREFERENCE_HOLD_MILLIS : GAIN_HOLD_MILLIS))
         .map(Candidate::id);
   }
 
   /// The best of these voters, if it justifies a leader transfer. Members that are still starting
   /// are skipped because they would be slow.
-  private Optional<Candidate> betterLeader(List<Long> voters) {
-    return candidates(voters.stream().filter(id -> !cluster.isSettling(id)))
+  private Optional<Candidate> findBetterLeader(List<Long> voters) {
+    return candidates(voters.stream().filter(id -> !cluster.isStartingOrCatchingUp(id)))
         .min(
-            Comparator.comparing((Candidate one) -> !one.isPreferred())
+            Comparator.comparing((Candidate one) -> !one.isInPreferredSite())
                 .thenComparingDouble(Candidate::millis))
-        .filter(best -> isPreferredToSelf(best) || isClearlyFaster(best));
+        .filter(best -> isInBetterSiteThanSelf(best) || isClearlyFaster(best));
   }
 
-  private boolean isPreferredToSelf(Candidate other) {
-    return other.isPreferred() && !isSelfPreferred();
+  private boolean isInBetterSiteThanSelf(Candidate other) {
+    return other.isInPreferredSite() && !isSelfInPreferredSite();
   }
 
-  private boolean isSelfPreferred() {
+  private boolean isSelfInPreferredSite() {
     return cluster.site(cluster.self()).getRole() == Site.Role.PREFERRED;
   }
 
   private boolean isClearlyFaster(Candidate other) {
     double now = latency.expectedMillis(cluster.self()).orElse(0);
-    return other.isPreferred() == isSelfPreferred()
+    return other.isInPreferredSite() == isSelfInPreferredSite()
         && !isInSite(other.site().getName(), cluster.self())
         && latency.writesPerSecond() >= WRITES_PER_SECOND_MIN
         && now - other.millis() >= Math.max(GAIN_MILLIS_MIN, GAIN_SHARE_MIN * now);

@@ -9,7 +9,7 @@ import java.util.Collections;
 import java.util.stream.Stream;
 
 /// Attributes the delays on a link to the network, to the hosts at its ends, or to neither. The network is blamed only on evidence.
-record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
+record LinkEvidence(ClusterTelemetry cluster, Link link, Thresholds limits) {
   /// Linux retransmits after one round trip plus this margin.
   private static final double RTO_MARGIN_MILLIS = 200;
 
@@ -29,7 +29,7 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
     LinkTelemetry measured = link.measured();
     double millis = measured.getRoundTripMillis();
     if (measured.getPath() == Path.DIRECT
-        || millis > hostEvidence().mapToDouble(HostEvidence::explainedDelayMillis).sum()) {
+        || millis > hostEvidence().mapToDouble(HostEvidence::maxHostDelayMillis).sum()) {
       return millis;
     }
     // Host delays could explain this round trip, so use the lower value of the two directions.
@@ -71,30 +71,30 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
   /// The result is also 0 if either member paused for as long as the delay. A frozen VM, or a
   /// preempted thread that holds the socket, also inflates TCP's round-trip times.
   double jitterMillis() {
-    double delay = delayMillis();
+    double delay = probeDelayMillis();
     double kernel = link.measured().getTcpDelays().getRecurringMillis();
     boolean confirmed = kernel > Math.max(KERNEL_NOISE_MILLIS, KERNEL_SHARE_MIN * delay);
     double pause =
         hostEvidenceDuringDelays()
-            .mapToDouble(HostEvidence::explainedByPauseMillis)
+            .mapToDouble(HostEvidence::maxDelayFromPauseMillis)
             .reduce(0, Math::max);
     return confirmed && delay > pause ? delay : 0;
   }
 
   /// The recurring delay of probe responses, or 0 if the network or the hosts explain it.
   double unexplainedDelayMillis() {
-    double delay = delayMillis();
+    double delay = probeDelayMillis();
     double hosts =
         Math.max(
-            hostEvidenceDuringDelays().mapToDouble(HostEvidence::explainedDelayMillis).sum(),
+            hostEvidenceDuringDelays().mapToDouble(HostEvidence::maxHostDelayMillis).sum(),
             hostEvidenceDuringDelays()
-                .mapToDouble(HostEvidence::explainedByLongestWaitsMillis)
+                .mapToDouble(HostEvidence::maxDelayFromLongestCpuWaitsMillis)
                 .sum());
     return jitterMillis() == 0 && delay > hosts ? delay : 0;
   }
 
   /// The recurring delay of probe responses, or 0 if retransmissions explain it.
-  private double delayMillis() {
+  private double probeDelayMillis() {
     double delay = cluster.recurringPeakMillis(link.measured().getDelays(), link.from(), link.to());
     double retransmission =
         reverseLink()
@@ -112,17 +112,18 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
   private boolean hasLossAtEitherEnd() {
     return cluster.links().stream()
         .anyMatch(other ->
-            other.measured().getLoss() > 0 && !Collections.disjoint(other.ends(), link.ends()));
+            other.measured().getLoss() > 0
+                && !Collections.disjoint(other.memberIds(), link.memberIds()));
   }
 
   /// The evidence for the hosts at both ends of the link. Either one can delay a probe response.
   private Stream<HostEvidence> hostEvidence() {
-    return link.ends().stream().map(id -> new HostEvidence(cluster.telemetryOf(id), limits));
+    return link.memberIds().stream().map(id -> new HostEvidence(cluster.telemetryOf(id), limits));
   }
 
   private Stream<HostEvidence> hostEvidenceDuringDelays() {
     return hostEvidence()
         .map(host ->
-            host.forPeriodOf(link.measured().getDelays(), cluster.telemetryOf(link.from())));
+            host.limitToPeriodOf(link.measured().getDelays(), cluster.telemetryOf(link.from())));
   }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Detects symptoms on the network links between members.
-record LinkRules(ClusterTelemetry cluster, Limits limits) {
+record LinkRules(ClusterTelemetry cluster, Thresholds limits) {
   private static final double LOSS_NOTABLE = 0.01;
   private static final double JITTER_MILLIS_MIN = 100;
   private static final long DAMAGE_MILLIS = 30_000;
@@ -25,7 +25,7 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
             cluster.links().stream()
                 .flatMap(link -> Stream.of(checkCorruption(link), checkOneWayPath(link))),
             cluster.voterLinks().stream()
-                .filter(this::areBothEndsSettled)
+                .filter(this::areBothMembersWarmedUp)
                 .flatMap(link ->
                     Stream.of(
                         checkPacketLoss(link),
@@ -58,8 +58,8 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
   private Optional<Symptom> checkOneWayPath(Link link) {
     if (link.measured().getConnected()
         || !hasFreshTelemetry(link)
-        || !areBothEndsSettled(link)
-        || probesReportSettling(link.to())) {
+        || !areBothMembersWarmedUp(link)
+        || probesReportStartupOrCatchUp(link.to())) {
       return Optional.empty();
     }
     boolean heard = link.measured().getHeard();
@@ -74,7 +74,7 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
         : Optional.of(
             new Symptom(
                 Cause.ONE_WAY_PATH,
-                link.ends(),
+                link.memberIds(),
                 true,
                 heard ? 1 : 0,
                 "connections %s fail, although %s"
@@ -85,15 +85,16 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
 
   /// Whether the member's probes tell its peers that it is starting or catching up. The member's
   /// telemetry may be missing after a restart, while the leader still dials its old address.
-  private boolean probesReportSettling(long id) {
+  private boolean probesReportStartupOrCatchUp(long id) {
     return cluster.links().stream()
         .filter(link -> link.to() == id && hasFreshTelemetry(link))
         .map(Link::measured)
         .anyMatch(link -> link.getPeerSettling() && (link.getHeard() || link.getConnected()));
   }
 
-  private boolean areBothEndsSettled(Link link) {
-    return !cluster.isSettling(link.from()) && !cluster.isSettling(link.to());
+  private boolean areBothMembersWarmedUp(Link link) {
+    return !cluster.isStartingOrCatchingUp(link.from())
+        && !cluster.isStartingOrCatchingUp(link.to());
   }
 
   private LinkEvidence evidence(Link link) {
@@ -120,7 +121,7 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
         ? Optional.of(
             limits.delaySymptom(
                 Cause.PACKET_LOSS,
-                link.ends(),
+                link.memberIds(),
                 needed,
                 "%s of the messages %s are retransmitted"
                     .formatted(formatPercent(loss), describeDirection(link))))
@@ -130,16 +131,16 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
   /// Detects a long round trip. Spare tie-breakers are skipped because they are expected to be far
   /// away.
   private Optional<Symptom> checkRoundTrip(Link link) {
-    if (cluster.spareTieBreakers().stream().anyMatch(link.ends()::contains)) {
+    if (cluster.spareTieBreakers().stream().anyMatch(link.memberIds()::contains)) {
       return Optional.empty();
     }
     double roundTrip = evidence(link).networkRoundTripMillis();
-    double needed = limits.profile().roundTrips() * roundTrip;
+    double needed = limits.profile().roundTripsPerElectionTimeout() * roundTrip;
     return limits.isWorthReporting(needed)
         ? Optional.of(
             limits.delaySymptom(
                 Cause.NETWORK_SLOW,
-                link.ends(),
+                link.memberIds(),
                 Math.min(needed, Timing.ELECTION_MILLIS_MAX),
                 "the round trip %s is %s"
                     .formatted(describeDirection(link), formatMillis(roundTrip))))
@@ -175,7 +176,7 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
         ? Optional.of(
             limits.delaySymptom(
                 cause,
-                link.ends(),
+                link.memberIds(),
                 needed,
                 "echoes %s repeatedly take %s instead of %s (%s)"
                     .formatted(

@@ -28,9 +28,9 @@ final class MemberRules {
   private final String name;
   private final Telemetry measured;
   private final HostEvidence host;
-  private final Limits limits;
+  private final Thresholds limits;
 
-  MemberRules(ClusterTelemetry cluster, long id, Limits limits) {
+  MemberRules(ClusterTelemetry cluster, long id, Thresholds limits) {
     this.cluster = cluster;
     this.id = id;
     this.name = cluster.name(id);
@@ -56,7 +56,7 @@ final class MemberRules {
     SpaceAlarm alarm = measured.getSpaceAlarm();
     return !measured.hasSpaceAlarm()
         ? Optional.empty()
-        : symptom(
+        : newSymptom(
             Cause.SPACE_EXCEEDED,
             true,
             0,
@@ -75,9 +75,9 @@ final class MemberRules {
     double usual =
         Math.max(
             host.unexplainedFsyncP99Millis(),
-            floor > Fitness.RECURRING_DELAY_MILLIS_MIN ? floor : 0);
+            floor > LeaderEligibility.RECURRING_DELAY_MILLIS_MIN ? floor : 0);
     double third = limits.electionMillis() / 3.0;
-    double stall = Fitness.stallLimitMillis(limits.electionMillis());
+    double stall = LeaderEligibility.stallLimitMillis(limits.electionMillis());
     if (limits.exceeds(usual, third)) {
       return slowDiskSymptom(
           true,
@@ -85,8 +85,8 @@ final class MemberRules {
           "takes %s per fsync, but elections need less than %s"
               .formatted(formatMillis(usual), formatMillis(third)));
     }
-    if (host.forPeriodOf(disk.getStalls(), measured)
-            .unexplainedMillis(disk.getStalls().getRecurringMillis())
+    if (host.limitToPeriodOf(disk.getStalls(), measured)
+            .zeroIfExplainedByHost(disk.getStalls().getRecurringMillis())
         > 0) {
       return slowDiskSymptom(
           true,
@@ -94,20 +94,21 @@ final class MemberRules {
           "had %d fsyncs above %d ms in an hour, with a p99 of %s%s"
               .formatted(
                   disk.getStalls().getCount(),
-                  Fitness.STALL_MILLIS,
+                  LeaderEligibility.STALL_MILLIS,
                   formatMillis(disk.getP99Millis()),
                   disk.getP99Millis() < SHORT_MILLIS
                       ? ", which suggests exhausted burst credits or a noisy neighbor"
                       : ""));
     }
-    if (limits.exceeds(host.unexplainedMillis(disk.getUnsyncedMillis()), stall)) {
+    if (limits.exceeds(host.zeroIfExplainedByHost(disk.getUnsyncedMillis()), stall)) {
       return slowDiskSymptom(
           true,
           disk.getUnsyncedMillis(),
           "has not completed an fsync for %s; the threshold is %s"
               .formatted(formatMillis(disk.getUnsyncedMillis()), formatMillis(stall)));
     }
-    double slow = usual > Fitness.RECURRING_DELAY_MILLIS_MIN ? usual : sustainedSyncMillis();
+    double slow =
+        usual > LeaderEligibility.RECURRING_DELAY_MILLIS_MIN ? usual : sustainedFsyncMillis();
     return limits.exceeds(slow, SYNC_MILLIS_RECOMMENDED)
         ? slowDiskSymptom(
             false,
@@ -120,26 +121,27 @@ final class MemberRules {
   /// Returns the lower of the last hour's and the last minute's p99 fsync latency, or 0 if pauses
   /// or CPU waits explain it. An idle member's median is used instead, because its p99 may come
   /// from a past CPU shortage.
-  private double sustainedSyncMillis() {
+  private double sustainedFsyncMillis() {
     DiskTelemetry disk = measured.getDisk();
-    if (cluster.isSettling(id)) {
+    if (cluster.isStartingOrCatchingUp(id)) {
       return 0;
     }
     if (disk.getRecentMillis() == 0) {
-      return host.unexplainedMillis(disk.getSettledMedianMillis());
+      return host.zeroIfExplainedByHost(disk.getSettledMedianMillis());
     }
-    return host.unexplainedMillis(Math.min(disk.getP99Millis(), host.unexplainedFsyncP99Millis()));
+    return host.zeroIfExplainedByHost(
+        Math.min(disk.getP99Millis(), host.unexplainedFsyncP99Millis()));
   }
 
-  private Optional<Symptom> slowDiskSymptom(boolean harmful, double size, String what) {
-    return symptom(
+  private Optional<Symptom> slowDiskSymptom(boolean harmful, double magnitude, String evidence) {
+    return newSymptom(
         Cause.SLOW_DISK,
         harmful,
-        size,
+        magnitude,
         "the disk of "
             + name
             + " "
-            + what
+            + evidence
             + PressureRemarks.describeIoPressure(host.measured().getHost()));
   }
 
@@ -154,7 +156,7 @@ final class MemberRules {
                     List.of(id),
                     limits.requiredTimeoutMillis(0, pause),
                     name + shortage + (pause > 0 ? " and pauses for " + formatMillis(pause) : ""))
-                .withSize(host.cpuShortage().starvedShare()));
+                .withMagnitude(host.cpuShortage().starvedTimeFraction()));
   }
 
   private Optional<Symptom> checkPauses() {
@@ -162,8 +164,8 @@ final class MemberRules {
     double needed = limits.requiredTimeoutMillis(0, pause);
     boolean notable =
         limits.isWorthReporting(needed)
-            || limits.exceeds(pause, Fitness.RECURRING_DELAY_MILLIS_MIN);
-    return pause > SHORT_MILLIS && notable && !host.pausesAreCpuWaits()
+            || limits.exceeds(pause, LeaderEligibility.RECURRING_DELAY_MILLIS_MIN);
+    return pause > SHORT_MILLIS && notable && !host.arePausesDueToCpuShortage()
         ? Optional.of(
             limits.delaySymptom(
                 Cause.LONG_PAUSES,
@@ -182,7 +184,7 @@ final class MemberRules {
   private Optional<Symptom> checkBacklog() {
     Peaks backlog = measured.getQueues().getBacklog();
     double wait = cluster.recurringPeakMillis(backlog, id);
-    if (wait <= host.forPeriodOf(backlog, measured).explainedByPauseMillis()
+    if (wait <= host.limitToPeriodOf(backlog, measured).maxDelayFromPauseMillis()
         || !limits.exceeds(wait, BACKLOG_MILLIS_MAX)) {
       return Optional.empty();
     }
@@ -193,10 +195,10 @@ final class MemberRules {
     if (shortage.isEmpty()
         || cluster.members().values().stream()
             .anyMatch(member -> member.getQueues().getWrites() >= Findings.MANY_WRITES)) {
-      return symptom(Cause.OVERLOADED, true, wait, evidence);
+      return newSymptom(Cause.OVERLOADED, true, wait, evidence);
     }
     return backlog.getNewestAgeMillis() < BACKLOG_AGE_MILLIS_MAX
-        ? symptom(Cause.CPU_STARVED, true, wait, name + shortage.get() + ", and " + evidence)
+        ? newSymptom(Cause.CPU_STARVED, true, wait, name + shortage.get() + ", and " + evidence)
         : Optional.empty();
   }
 
@@ -208,7 +210,7 @@ final class MemberRules {
             .mapToObj(voter -> new HostEvidence(cluster.telemetryOf(voter), limits))
             .filter(other -> other.cpuShortage().isPresent())
             .mapToDouble(other ->
-                other.forPeriodOf(measured.getContactDelays(), measured).explainedDelayMillis())
+                other.limitToPeriodOf(measured.getContactDelays(), measured).maxHostDelayMillis())
             .sum();
     double needed = limits.requiredTimeoutForQuorumGapMillis(delay);
     return delay > ofCpu && limits.exceeds(needed, (double) limits.electionMillis())
@@ -222,7 +224,8 @@ final class MemberRules {
         : Optional.empty();
   }
 
-  private Optional<Symptom> symptom(Cause cause, boolean harmful, double size, String evidence) {
-    return Optional.of(new Symptom(cause, List.of(id), harmful, size, evidence));
+  private Optional<Symptom> newSymptom(
+      Cause cause, boolean harmful, double magnitude, String evidence) {
+    return Optional.of(new Symptom(cause, List.of(id), harmful, magnitude, evidence));
   }
 }

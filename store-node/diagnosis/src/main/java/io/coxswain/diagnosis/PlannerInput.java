@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /// Converts between telemetry messages and the planner's types, which identify members by name.
 record PlannerInput(ClusterTelemetry cluster) {
 
-  Measurements measurements(StallHistory history, boolean leases, Limits limits) {
+  Measurements toMeasurements(StallHistory history, boolean hasLeases, Thresholds limits) {
     return new Measurements(
         cluster.isLeader() ? Optional.of(cluster.name(cluster.self())) : Optional.empty(),
         cluster.voters().stream().map(cluster::name).collect(Collectors.toSet()),
@@ -30,7 +30,7 @@ record PlannerInput(ClusterTelemetry cluster) {
             .mapToDouble(id -> cluster.telemetryOf(id).getDisk().getP99Millis())
             .max()
             .orElse(0),
-        leases);
+        hasLeases);
   }
 
   private Stall toStall(WriteStall stall) {

@@ -18,12 +18,13 @@ final class PressureRemarks {
     return describePressure("memory", host.getMemoryPressure(), host.getHostMemoryPressure());
   }
 
-  private static String describePressure(String resource, double ofGroup, double ofHost) {
-    if (ofGroup >= PRESSURE_NOTABLE) {
-      return " (it waits for %s %s of the time)".formatted(resource, formatPercent(ofGroup));
+  private static String describePressure(
+      String resource, double cgroupPressure, double hostPressure) {
+    if (cgroupPressure >= PRESSURE_NOTABLE) {
+      return " (it waits for %s %s of the time)".formatted(resource, formatPercent(cgroupPressure));
     }
-    return ofHost >= PRESSURE_NOTABLE
-        ? " (the %s pressure of its host is %s)".formatted(resource, formatPercent(ofHost))
+    return hostPressure >= PRESSURE_NOTABLE
+        ? " (the %s pressure of its host is %s)".formatted(resource, formatPercent(hostPressure))
         : "";
   }
 }

@@ -78,7 +78,7 @@ public record StallHistory(List<WriteStall> stalls, long undisturbedMillis) {
   }
 
   /// Ages the history in `before`, and adds the stalls that the members report.
-  static StallHistory advance(
+  static StallHistory updateFromTelemetry(
       PlannerMemory before,
       ClusterTelemetry cluster,
       Timing timing,

@@ -5,11 +5,12 @@ import java.util.List;
 /// A measurement that exceeds its threshold in one assessment round.
 ///
 /// @param members the member, or the two ends of the link
-/// @param size ranks symptoms with the same cause
+/// @param magnitude ranks symptoms with the same cause
 /// @param evidence text for the user that states the measurement and the threshold
-record Symptom(Cause cause, List<Long> members, boolean harmful, double size, String evidence) {
-  Symptom withSize(double other) {
-    return new Symptom(cause, members, harmful, other, evidence);
+record Symptom(
+    Cause cause, List<Long> members, boolean harmful, double magnitude, String evidence) {
+  Symptom withMagnitude(double newMagnitude) {
+    return new Symptom(cause, members, harmful, newMagnitude, evidence);
   }
 
   static String formatPercent(double share) {

@@ -38,9 +38,9 @@ class TieBreakerTest {
     cluster.site(2, "west", Site.Role.PREFERRED);
     ClusterTelemetry seen = cluster.telemetry();
     List<Long> both = List.of(1L, 2L);
-    assertThat(Fitness.successorOfTieBreaker(seen, List.of(), both)).contains(2L);
-    assertThat(Fitness.successorOfTieBreaker(seen, List.of(2L), both)).contains(1L);
-    assertThat(Fitness.successorOfTieBreaker(seen, both, List.of(1L))).contains(1L);
-    assertThat(Fitness.successorOfTieBreaker(seen, List.of(), List.of(3L))).isEmpty();
+    assertThat(LeaderEligibility.successorOfTieBreaker(seen, List.of(), both)).contains(2L);
+    assertThat(LeaderEligibility.successorOfTieBreaker(seen, List.of(2L), both)).contains(1L);
+    assertThat(LeaderEligibility.successorOfTieBreaker(seen, both, List.of(1L))).contains(1L);
+    assertThat(LeaderEligibility.successorOfTieBreaker(seen, List.of(), List.of(3L))).isEmpty();
   }
 }

@@ -11,11 +11,11 @@ final class AppendEntriesHandler {
 
   /// Appends the entries if the log matches at the preceding index (thesis 3.5).
   void append(Message.Append append) {
-    if (core.isInstalling()) {
+    if (core.isInstallingSnapshot()) {
       return;
     }
     if (!isWellFormed(append)) {
-      core.countIgnored();
+      core.countIgnoredMessage();
       return;
     }
     RaftLog log = core.log;
@@ -24,7 +24,7 @@ final class AppendEntriesHandler {
       acknowledge(append.from(), log.commit());
     } else if (log.isFull() && !append.entries().isEmpty()) {
       // The disk cannot keep up. The leader will probe and resend the entries.
-      core.countIgnored();
+      core.countIgnoredMessage();
     } else if (log.matches(append.prevIndex(), append.prevTerm())) {
       log.appendFromLeader(append.entries());
       long lastSent = append.prevIndex() + append.entries().size();
@@ -78,14 +78,14 @@ final class AppendEntriesHandler {
   /// Advances the commit index from a heartbeat. The leader sends only an index that this member
   /// has acknowledged.
   void commit(long index) {
-    if (core.isInstalling()) {
+    if (core.isInstallingSnapshot()) {
       return;
     }
     if (index > core.log.lastIndex()) {
       // The disk has lost entries that this member acknowledged. Do not advance the commit index
       // past the end of the log. Record the loss, and let the caller decide whether to stop.
       core.lostIndex = index;
-      core.countIgnored();
+      core.countIgnoredMessage();
       return;
     }
     core.commitTo(index);
@@ -95,12 +95,12 @@ final class AppendEntriesHandler {
   /// cover it.
   void handleSnapshot(Message.InstallSnapshot offer) {
     SnapshotMeta meta = offer.meta();
-    if (core.isInstalling()) {
+    if (core.isInstallingSnapshot()) {
       return;
     }
     if (meta.term() > offer.term()) {
       // A leader cannot have entries from a term later than its own.
-      core.countIgnored();
+      core.countIgnoredMessage();
       return;
     }
     if (meta.index() <= core.log.commit()) {

@@ -65,7 +65,7 @@ abstract sealed class Candidacy implements Role permits PreCandidate, Candidate 
           countVote(reply.from(), reply.granted());
       case Message.Append _, Message.Heartbeat _, Message.InstallSnapshot _ -> {
         // Ignore a delayed message from a leader whose process has exited.
-        if (!core.isGone(message.from())) {
+        if (!core.hasPeerExited(message.from())) {
           core.becomeFollower(core.term(), message.from());
           core.receive(message);
         }

@@ -4,9 +4,9 @@ package io.coxswain.raft;
 final class Checks {
   private Checks() {}
 
-  /// Throws [IllegalArgumentException] with `rule` and the offending value unless `holds`.
-  static void require(boolean holds, String rule, Object actual) {
-    if (!holds) {
+  /// Throws [IllegalArgumentException] with `rule` and the offending value unless `condition`.
+  static void require(boolean condition, String rule, Object actual) {
+    if (!condition) {
       throw new IllegalArgumentException(rule + ", was " + actual);
     }
   }

@@ -52,7 +52,7 @@ final class Core {
   private List<Long> rankedLast = List.of();
   private long ignoredMessages;
 
-  /// See [RaftNode#lostIndex()].
+  /// See [RaftNode#lostEntryIndex()].
   long lostIndex;
 
   Core(RaftConfig config, Recovered recovered, RandomSource random, long nowNanos) {
@@ -91,10 +91,10 @@ final class Core {
         role.onEntriesRead();
       }
       case Input.SnapshotInstalled(SnapshotMeta meta) -> onSnapshotInstalled(meta);
-      case Input.SnapshotFailed(SnapshotMeta meta) -> endInstalling(meta);
+      case Input.SnapshotFailed(SnapshotMeta meta) -> endSnapshotInstall(meta);
       case Input.Campaign _ -> preCampaign();
       case Input.StepDown(long successor) -> stepDown(successor);
-      case Input.WidenTimer(long electionNanos) -> timing.setLocalMinimum(electionNanos);
+      case Input.WidenTimer(long electionNanos) -> timing.setLocalMinElectionTimeout(electionNanos);
       case Input.AwaitQuorum(long nanos) -> timing.setQuorumWait(nanos);
       case Input.RankLast(List<Long> voters) -> rankedLast = voters;
       case Input.Hint hint -> {
@@ -109,7 +109,7 @@ final class Core {
     switch (hint) {
       case Input.PeerGone(long peer) -> {
         gone.add(peer);
-        pruneGonePeers();
+        pruneExitedPeers();
       }
       case Input.Reachable(long peer) -> gone.remove(peer);
       case Input.Unreachable _, Input.SnapshotSent _, Input.TransferLeadership _ -> {}
@@ -117,17 +117,17 @@ final class Core {
   }
 
   /// Whether the peer's process is known to have exited. Elections do not wait for its vote.
-  boolean isGone(long peer) {
+  boolean hasPeerExited(long peer) {
     return gone.contains(peer);
   }
 
-  boolean isRankedLast(long peer) {
+  boolean isRankedLastForElection(long peer) {
     return rankedLast.contains(peer);
   }
 
   /// Drops removed members from `gone`. They never send another message, and no election waits for
   /// them.
-  private void pruneGonePeers() {
+  private void pruneExitedPeers() {
     gone.removeIf(peer -> !conf.contains(peer) && peer != role.leader());
   }
 
@@ -165,7 +165,7 @@ final class Core {
     return role;
   }
 
-  boolean isInstalling() {
+  boolean isInstallingSnapshot() {
     return installing != null;
   }
 
@@ -174,7 +174,7 @@ final class Core {
   }
 
   /// Counts a peer message that is ignored because it is invalid or cannot be processed.
-  void countIgnored() {
+  void countIgnoredMessage() {
     ignoredMessages++;
   }
 
@@ -229,7 +229,7 @@ final class Core {
   }
 
   /// Postpones an election timer that would expire soon after [Input.StepDown].
-  long delayAfterStepDown(long deadlineNanos) {
+  long postponeElectionAfterStepDown(long deadlineNanos) {
     boolean early = deadlineNanos != Deadline.NEVER && deadlineNanos - abstainUntilNanos < 0;
     return early ? abstainUntilNanos : deadlineNanos;
   }
@@ -274,7 +274,7 @@ final class Core {
   boolean shouldRetryElectionSoon() {
     return failedElections > 0
         && failedElections <= QUICK_ROUNDS_MAX
-        && conf.voters().stream().anyMatch(this::isGone);
+        && conf.voters().stream().anyMatch(this::hasPeerExited);
   }
 
   void resetFailedElections() {
@@ -286,20 +286,20 @@ final class Core {
   /// Advances the commit index to `limit`, and applies the membership and timing changes up to it.
   void commitTo(long limit) {
     while (log.commit() < limit) {
-      commitTowards(limit);
+      commitUntilConfChange(limit);
     }
   }
 
   /// Advances the commit index towards `limit`, but stops at a membership change, because the
   /// leader must then recompute the quorum.
-  void commitTowards(long limit) {
+  void commitUntilConfChange(long limit) {
     long index = log.commit();
     long bytes = 0;
     boolean newTiming = false;
     boolean newMembership = false;
     while (index < limit && !newMembership) {
       bytes += log.sizeAt(++index);
-      switch (log.changeAt(index)) {
+      switch (log.confOrTimingChangeAt(index)) {
         case Payload.Membership(ConfChange change) ->
             newMembership = applyConfChange(change, index);
         case Payload.Retiming retiming -> newTiming |= timing.applyCommitted(retiming.timing());
@@ -310,7 +310,7 @@ final class Core {
     log.commitTo(index);
     role.onCommitted(bytes);
     if (newMembership) {
-      pruneGonePeers();
+      pruneExitedPeers();
       outbox.setConf(conf);
       role.onMembershipChanged();
     }
@@ -336,16 +336,16 @@ final class Core {
     outbox.setSnapshotToInstall(meta);
   }
 
-  private void endInstalling(SnapshotMeta meta) {
+  private void endSnapshotInstall(SnapshotMeta meta) {
     Checks.require(meta.equals(installing), "only the snapshot asked for can be installed", meta);
     installing = null;
   }
 
   private void onSnapshotInstalled(SnapshotMeta meta) {
-    endInstalling(meta);
+    endSnapshotInstall(meta);
     log.restore(meta.index(), meta.term());
     conf = meta.conf();
-    pruneGonePeers();
+    pruneExitedPeers();
     outbox.setConf(conf);
     timing.restore(meta.timing());
     outbox.setTiming(meta.timing());

@@ -22,7 +22,7 @@ final class ElectionRound {
 
   /// The current outcome, assuming that voters known to be down will not respond.
   VoteTally.Outcome outcome() {
-    return tally.outcome(core.conf().voters(), core::isGone);
+    return tally.outcome(core.conf().voters(), core::hasPeerExited);
   }
 
   /// The time at which the round expires. The jitter spans at least half the timeout, or competing

@@ -109,16 +109,16 @@ public final class EntryBuffer {
   }
 
   /// The membership or timing change at `index`, null if the entry there carries something else.
-  @Nullable Payload changeAt(long index) {
+  @Nullable Payload confOrTimingChangeAt(long index) {
     Entry entry = ring[slot(checkIndex(index))];
-    return entry != null && isChange(entry) ? entry.payload() : null;
+    return entry != null && isConfOrTimingChange(entry) ? entry.payload() : null;
   }
 
   /// All membership changes, in order.
   public List<Entry> membershipChanges() {
     List<Entry> changes = new ArrayList<>();
     for (long index = firstIndex(); index <= lastIndex(); index++) {
-      if (changeAt(index) instanceof Payload.Membership) {
+      if (confOrTimingChangeAt(index) instanceof Payload.Membership) {
         changes.add(get(index));
       }
     }
@@ -200,7 +200,7 @@ public final class EntryBuffer {
       int slot = slot(evictedIndex);
       heldBytes -= sizes[slot];
       Entry entry = ring[slot];
-      if (entry != null && !isChange(entry)) {
+      if (entry != null && !isConfOrTimingChange(entry)) {
         ring[slot] = null;
       }
     }
@@ -227,7 +227,7 @@ public final class EntryBuffer {
 
   /// The highest index in `[baseIndex, from]` whose term is at most `term`, or `baseIndex` if there
   /// is none. Terms never decrease along a log, so it uses binary search.
-  long lastWithTermAtMost(long from, long term) {
+  long lastIndexWithTermAtMost(long from, long term) {
     long low = baseIndex;
     long high = from;
     while (low < high) {
@@ -241,7 +241,7 @@ public final class EntryBuffer {
     return low;
   }
 
-  private static boolean isChange(Entry entry) {
+  private static boolean isConfOrTimingChange(Entry entry) {
     return switch (entry.payload()) {
       case Payload.Membership _, Payload.Retiming _ -> true;
       case Payload.Empty _, Payload.Command _ -> false;

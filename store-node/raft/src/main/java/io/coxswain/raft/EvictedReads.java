@@ -47,7 +47,7 @@ final class EvictedReads {
   }
 
   /// Discards the entries that were read since the last [Ready], and returns the new read requests.
-  List<Ready.LogRead> endTurn() {
+  List<Ready.LogRead> takeRequestsAndClearResults() {
     results.clear();
     List<Ready.LogRead> reads = requests;
     requests = new ArrayList<>();

@@ -68,12 +68,12 @@ final class Follower implements Role {
 
   @Override
   public long deadlineNanos() {
-    long held = preVotes.isEmpty() ? Deadline.NEVER : stickinessEndNanos();
+    long held = preVotes.isEmpty() ? Deadline.NEVER : ignoreVotesUntilNanos();
     return Deadline.earlier(Deadline.earlier(electionDeadlineNanos(), held), reads.deadlineNanos());
   }
 
   private long electionDeadlineNanos() {
-    return core.delayAfterStepDown(electionTimerNanos());
+    return core.postponeElectionAfterStepDown(electionTimerNanos());
   }
 
   private long electionTimerNanos() {
@@ -84,14 +84,14 @@ final class Follower implements Role {
     if (mayCampaign && (core.conf().voters().size() == 1 || campaignNow)) {
       return heardNanos;
     }
-    if (isLeaderGone() || shouldRetryElectionSoon()) {
+    if (hasLeaderExited() || shouldRetryElectionSoon()) {
       return heardNanos + failoverDelayNanos();
     }
     return heardNanos + electionTimeoutNanos() + jitterWithin(core.timing.jitterNanos());
   }
 
-  private boolean isLeaderGone() {
-    return leader != MemberId.NONE && core.isGone(leader);
+  private boolean hasLeaderExited() {
+    return leader != MemberId.NONE && core.hasPeerExited(leader);
   }
 
   private boolean shouldRetryElectionSoon() {
@@ -140,11 +140,13 @@ final class Follower implements Role {
 
   @Override
   public boolean hasLiveLeader() {
-    return leader != MemberId.NONE && !isLeaderGone() && core.now() - stickinessEndNanos() < 0;
+    return leader != MemberId.NONE
+        && !hasLeaderExited()
+        && core.now() - ignoreVotesUntilNanos() < 0;
   }
 
-  private long stickinessEndNanos() {
-    return heardNanos + Math.max(core.timing.stickinessNanos(), candidateTimeoutNanos);
+  private long ignoreVotesUntilNanos() {
+    return heardNanos + Math.max(core.timing.leaderStickinessNanos(), candidateTimeoutNanos);
   }
 
   @Override
@@ -155,7 +157,7 @@ final class Follower implements Role {
 
   @Override
   public void onPreVoteGranted(Message.PreVote request) {
-    if (isLeaderGone()) {
+    if (hasLeaderExited()) {
       heardNanos = core.now();
     }
   }
@@ -238,11 +240,11 @@ final class Follower implements Role {
   /// term, which is invalid.
   private boolean acceptLeader(Message message) {
     if (leader != MemberId.NONE && leader != message.from()) {
-      core.countIgnored();
+      core.countIgnoredMessage();
       return false;
     }
     leader = message.from();
-    if (isLeaderGone()) {
+    if (hasLeaderExited()) {
       return true;
     }
     heardNanos = core.now();

@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 final class HintHandler {
   private final Core core;
   private final Peers peers;
-  private final LeaderTempo tempo;
+  private final LeaderTiming tempo;
   private final LeadershipTransfer transfer;
 
-  HintHandler(Core core, Peers peers, LeaderTempo tempo, LeadershipTransfer transfer) {
+  HintHandler(Core core, Peers peers, LeaderTiming tempo, LeadershipTransfer transfer) {
     this.core = core;
     this.peers = peers;
     this.tempo = tempo;

@@ -13,7 +13,7 @@ import java.util.Optional;
 final class Leader implements Role {
   final Core core;
   final Peers peers;
-  final LeaderTempo tempo;
+  final LeaderTiming tempo;
   final LeadershipTransfer transfer;
   private final HintHandler hints;
   private final Replication replication;
@@ -33,7 +33,7 @@ final class Leader implements Role {
     this.core = core;
     peers = new Peers(core);
     peers.syncWithMembership();
-    tempo = new LeaderTempo(core, peers, retryNanos);
+    tempo = new LeaderTiming(core, peers, retryNanos);
     transfer = new LeadershipTransfer(core);
     hints = new HintHandler(core, peers, tempo, transfer);
     replication = new Replication(core, commitDelay);
@@ -85,7 +85,7 @@ final class Leader implements Role {
     long wait = Math.max(tempo.effectiveTimeoutNanos(), core.timing.quorumWaitNanos());
     return core.conf().voters().size() == 1
         ? Deadline.NEVER
-        : core.now() - peers.quorumSilenceNanos() + wait;
+        : core.now() - peers.nanosSinceQuorumContact() + wait;
   }
 
   @Override
@@ -135,11 +135,11 @@ final class Leader implements Role {
               tempo.advertisedTiming(),
               succession.indexOf(peer.id)));
     }
-    confirmRounds();
+    confirmHeartbeatRounds();
   }
 
-  private void confirmRounds() {
-    long round = peers.quorumRound(rounds.latest());
+  private void confirmHeartbeatRounds() {
+    long round = peers.latestRoundAckedByQuorum(rounds.latest());
     if (round > confirmedRound) {
       confirmedRound = round;
       boolean completedReads = reads.confirm(round);
@@ -181,7 +181,7 @@ final class Leader implements Role {
           Message.InstallSnapshot _,
           Message.ReadReply _,
           Message.TimeoutNow _ ->
-          core.countIgnored();
+          core.countIgnoredMessage();
       case Message.PreVote _, Message.PreVoteReply _, Message.Vote _, Message.VoteReply _ -> {
         // Late messages from the election that this member won.
       }
@@ -206,7 +206,7 @@ final class Leader implements Role {
     transfer.sendTimeoutNowIfCaughtUp(peer);
     replication.probeIfStalled(peer, tempo.heartbeatNanos());
     dirty = true;
-    confirmRounds();
+    confirmHeartbeatRounds();
   }
 
   // Proposals and commits.
@@ -244,11 +244,11 @@ final class Leader implements Role {
   /// though a quorum has it (thesis 3.6.2).
   private void maybeCommit() {
     while (core.role() == this) {
-      long reached = Math.min(peers.quorumMatch(), gate.maxCommittableIndex());
+      long reached = Math.min(peers.quorumMatchIndex(), gate.maxCommittableIndex());
       if (reached <= core.log.commit() || core.log.termAt(reached) != core.term()) {
         return;
       }
-      core.commitTowards(reached);
+      core.commitUntilConfChange(reached);
     }
   }
 

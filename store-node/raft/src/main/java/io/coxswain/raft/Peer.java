@@ -46,13 +46,13 @@ final class Peer {
     return everHeard;
   }
 
-  long silenceNanos(long nowNanos) {
+  long nanosSinceContact(long nowNanos) {
     return nowNanos - heardNanos;
   }
 
   /// Whether the leader has received a message from the peer within `windowNanos`.
   boolean isRecentlyActive(long nowNanos, long windowNanos) {
-    return silenceNanos(nowNanos) < windowNanos;
+    return nanosSinceContact(nowNanos) < windowNanos;
   }
 
   void recordHeartbeatAck(long round, long sentNanos) {
@@ -66,7 +66,7 @@ final class Peer {
     return ackedRound;
   }
 
-  long ackedSentNanos() {
+  long ackedHeartbeatSentNanos() {
     return ackedSentNanos;
   }
 

@@ -65,7 +65,7 @@ final class Peers {
   }
 
   /// The highest index that a quorum has on disk. The leader counts with its own persisted index.
-  long quorumMatch() {
+  long quorumMatchIndex() {
     long own = core.log.persistQueue().persistedIndex();
     return Quorum.highestValueReached(
         core.conf().voters(), id -> id == core.id() ? own : voter(id).progress.match());
@@ -73,7 +73,7 @@ final class Peers {
 
   /// The newest heartbeat round that a quorum has acknowledged. The leader counts as having
   /// acknowledged `latestRound`.
-  long quorumRound(long latestRound) {
+  long latestRoundAckedByQuorum(long latestRound) {
     return Quorum.highestValueReached(
         core.conf().voters(), id -> id == core.id() ? latestRound : voter(id).ackedRound());
   }
@@ -97,15 +97,16 @@ final class Peers {
   }
 
   /// The time since the leader last heard from a quorum.
-  long quorumSilenceNanos() {
+  long nanosSinceQuorumContact() {
     return -Quorum.highestValueReached(
-        core.conf().voters(), id -> id == core.id() ? 0 : -voter(id).silenceNanos(core.now()));
+        core.conf().voters(), id -> id == core.id() ? 0 : -voter(id).nanosSinceContact(core.now()));
   }
 
   /// Age of the newest heartbeat that a quorum has answered.
   long quorumContactGapNanos() {
     return -Quorum.highestValueReached(
-        core.conf().voters(), id -> id == core.id() ? 0 : voter(id).ackedSentNanos() - core.now());
+        core.conf().voters(),
+        id -> id == core.id() ? 0 : voter(id).ackedHeartbeatSentNanos() - core.now());
   }
 
   /// Whether every voter heard from within `windowNanos` has adopted `epoch`.
@@ -123,7 +124,7 @@ final class Peers {
     voters.sort(
         Comparator.comparingInt(
                 (Peer peer) -> peer.isRecentlyActive(core.now(), windowNanos) ? 0 : 1)
-            .thenComparing(peer -> core.isRankedLast(peer.id))
+            .thenComparing(peer -> core.isRankedLastForElection(peer.id))
             .thenComparingLong(peer -> -peer.progress.match()));
     List<Long> ids = new ArrayList<>(voters.size());
     voters.forEach(peer -> ids.add(peer.id));

@@ -27,7 +27,7 @@ final class ProposalGate {
     this.ownTermIndex = ownTermIndex;
     this.uncommittedBytes = uncommittedBytes;
     for (long index = core.log.commit() + 1; index < ownTermIndex; index++) {
-      if (removesOneOfTwoVoters(core.log.changeAt(index))) {
+      if (removesOneOfTwoVoters(core.log.confOrTimingChangeAt(index))) {
         pairRemovalIndex = index;
       }
     }
@@ -45,7 +45,8 @@ final class ProposalGate {
   /// Whether an uncommitted entry removes this leader, and leaves one voter.
   boolean isRemovingLeaderOfTwoVoters() {
     return pairRemovalIndex > core.log.commit()
-        && core.log.changeAt(pairRemovalIndex) instanceof Payload.Membership(ConfChange change)
+        && core.log.confOrTimingChangeAt(pairRemovalIndex)
+            instanceof Payload.Membership(ConfChange change)
         && change.memberId() == core.id();
   }
 
@@ -61,14 +62,14 @@ final class ProposalGate {
   }
 
   Optional<Reason> refusalReason(List<Payload> payloads) {
-    if (payloads.size() > 1 && payloads.stream().anyMatch(ProposalGate::isChange)) {
+    if (payloads.size() > 1 && payloads.stream().anyMatch(ProposalGate::isConfOrTimingChange)) {
       return Optional.of(Reason.MIXED_BATCH);
     }
     Optional<Reason> refusal =
         switch (payloads.getFirst()) {
-          case Payload.Membership(ConfChange change) -> confRefusal(change);
-          case Payload.Retiming retiming -> timingRefusal(retiming.timing());
-          case Payload.Empty _, Payload.Command _ -> commandRefusal();
+          case Payload.Membership(ConfChange change) -> checkConfChange(change);
+          case Payload.Retiming retiming -> checkTimingChange(retiming.timing());
+          case Payload.Empty _, Payload.Command _ -> checkCommand();
         };
     // Ignore the size limit while all entries are committed. Otherwise a batch that is larger than
     // the limit could never be appended.
@@ -93,7 +94,7 @@ final class ProposalGate {
   /// Rejects commands while the removal of one of two voters is uncommitted. If the remaining voter
   /// misses that commit, it still needs the removed member's vote. A removed member with a longer
   /// log would refuse the vote, and would never start an election itself.
-  private Optional<Reason> commandRefusal() {
+  private Optional<Reason> checkCommand() {
     return pairRemovalIndex > core.log.commit() ? Optional.of(Reason.NOT_READY) : Optional.empty();
   }
 
@@ -104,8 +105,8 @@ final class ProposalGate {
         && core.conf().isVoter(change.memberId());
   }
 
-  private Optional<Reason> confRefusal(ConfChange change) {
-    Optional<Reason> pending = pendingChangeRefusal();
+  private Optional<Reason> checkConfChange(ConfChange change) {
+    Optional<Reason> pending = checkNoPendingChange();
     if (pending.isPresent()) {
       return pending;
     }
@@ -118,8 +119,8 @@ final class ProposalGate {
     return tooMany ? Optional.of(Reason.TOO_MANY_LEARNERS) : Optional.empty();
   }
 
-  private Optional<Reason> timingRefusal(Timing timing) {
-    Optional<Reason> pending = pendingChangeRefusal();
+  private Optional<Reason> checkTimingChange(Timing timing) {
+    Optional<Reason> pending = checkNoPendingChange();
     if (pending.isPresent()) {
       return pending;
     }
@@ -128,7 +129,7 @@ final class ProposalGate {
         : Optional.of(Reason.STALE_TIMING_EPOCH);
   }
 
-  private Optional<Reason> pendingChangeRefusal() {
+  private Optional<Reason> checkNoPendingChange() {
     long commit = core.log.commit();
     if (!hasCommittedInOwnTerm()) {
       return Optional.of(Reason.NOT_READY);
@@ -145,7 +146,7 @@ final class ProposalGate {
     return core.config.uncommittedBytesMax();
   }
 
-  private static boolean isChange(Payload payload) {
+  private static boolean isConfOrTimingChange(Payload payload) {
     return payload instanceof Payload.Membership || payload instanceof Payload.Retiming;
   }
 

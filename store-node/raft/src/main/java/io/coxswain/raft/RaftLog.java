@@ -77,8 +77,8 @@ final class RaftLog {
   }
 
   /// The membership or timing change at `index`, null if the entry there carries something else.
-  @Nullable Payload changeAt(long index) {
-    return entries.changeAt(index);
+  @Nullable Payload confOrTimingChangeAt(long index) {
+    return entries.confOrTimingChangeAt(index);
   }
 
   int sizeAt(long index) {
@@ -99,7 +99,7 @@ final class RaftLog {
   /// `index`.
   long findConflictByTerm(long index, long term) {
     long from = Math.min(index, lastIndex());
-    return from <= baseIndex() ? from : entries.lastWithTermAtMost(from, term);
+    return from <= baseIndex() ? from : entries.lastIndexWithTermAtMost(from, term);
   }
 
   /// Appends a new entry with `payload` to the leader's log.
@@ -184,12 +184,12 @@ final class RaftLog {
   }
 
   /// Whether entries wait to be written.
-  boolean hasUnwritten() {
+  boolean hasUnwrittenEntries() {
     return unwritten <= lastIndex();
   }
 
   /// Returns the entries to write. Each is returned only once.
-  List<Entry> takeUnwritten() {
+  List<Entry> takeUnwrittenEntries() {
     List<Entry> taken = entries.slice(unwritten, lastIndex(), Long.MAX_VALUE);
     unwritten = lastIndex() + 1;
     return taken;

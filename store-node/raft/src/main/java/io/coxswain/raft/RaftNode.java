@@ -47,7 +47,7 @@ public final class RaftNode {
   public boolean hasReady() {
     return !core.outbox.isEmpty()
         || core.role().wantsFlush()
-        || core.log.hasUnwritten()
+        || core.log.hasUnwrittenEntries()
         || !currentHardState().equals(hardState)
         || canApply()
         || core.log.evictedReads().hasRequests()
@@ -60,17 +60,17 @@ public final class RaftNode {
     HardState newest = currentHardState();
     boolean hardStateChanged = !newest.equals(hardState);
     boolean mustSync =
-        core.log.hasUnwritten()
+        core.log.hasUnwrittenEntries()
             || core.log.persistQueue().mustSyncNextBatch()
             || newest.term() != hardState.term()
             || newest.vote() != hardState.vote();
-    boolean mustWrite = core.log.hasUnwritten() || hardStateChanged;
+    boolean mustWrite = core.log.hasUnwrittenEntries() || hardStateChanged;
     hardState = newest;
     Ready.RoleChange role = currentRole();
     boolean roleChanged = !role.equals(announced);
     announced = role;
     List<Entry> committed =
-        core.isInstalling() ? List.of() : core.log.takeCommitted(unappliedBytesMax);
+        core.isInstallingSnapshot() ? List.of() : core.log.takeCommitted(unappliedBytesMax);
     if (core.log.persistQueue().isCommitSyncPending()) {
       core.outbox.deferMessagesUntilPersisted();
     }
@@ -80,9 +80,9 @@ public final class RaftNode {
             sequence,
             hardStateChanged ? Optional.of(newest) : Optional.empty(),
             mustSync,
-            core.log.takeUnwritten(),
+            core.log.takeUnwrittenEntries(),
             committed,
-            core.log.evictedReads().endTurn(),
+            core.log.evictedReads().takeRequestsAndClearResults(),
             roleChanged ? Optional.of(role) : Optional.empty());
     if (mustWrite) {
       core.log
@@ -107,7 +107,7 @@ public final class RaftNode {
 
   /// Returns the index of an entry that this member acknowledged but then lost from its log, or 0
   /// if none is known. The commit index in a leader's heartbeat reveals such a loss.
-  public long lostIndex() {
+  public long lostEntryIndex() {
     return core.lostIndex;
   }
 
@@ -127,7 +127,7 @@ public final class RaftNode {
   }
 
   private boolean canApply() {
-    return !core.isInstalling() && core.log.hasEntriesToApply(unappliedBytesMax);
+    return !core.isInstallingSnapshot() && core.log.hasEntriesToApply(unappliedBytesMax);
   }
 
   private HardState currentHardState() {

@@ -94,7 +94,7 @@ final class Replication {
     peer.resetStallTimer(core.now());
     Progress progress = peer.progress;
     if (reply.index() > core.log.lastIndex() || reply.index() < 0) {
-      core.countIgnored();
+      core.countIgnoredMessage();
       return false;
     }
     if (!reply.rejected()) {

@@ -29,7 +29,7 @@ final class StatusReport {
         leader == null ? core.timing.electionNanos() : leader.tempo.effectiveTimeoutNanos(),
         leader == null ? MemberId.NONE : leader.transfer.target(),
         leader == null ? 0 : leader.peers.quorumContactGapNanos(),
-        core.isInstalling(),
+        core.isInstallingSnapshot(),
         core.ignoredMessages(),
         leader == null ? Map.of() : progress(leader));
   }
@@ -47,13 +47,13 @@ final class StatusReport {
               leader.core.conf().isLearner(peer.id),
               peer.isRecentlyActive(leader.core.now(), leader.tempo.effectiveTimeoutNanos()),
               peer.hasEverResponded()
-                  ? peer.silenceNanos(leader.core.now())
+                  ? peer.nanosSinceContact(leader.core.now())
                   : PeerProgress.NEVER_HEARD,
               progress.inflightMessages(),
               progress.inflightBytes(),
               progress.pendingSnapshot(),
               peer.timingEpoch(),
-              leader.core.isRankedLast(peer.id)));
+              leader.core.isRankedLastForElection(peer.id)));
     }
     return byId;
   }

@@ -17,7 +17,7 @@ final class TermGate {
             && message.from() != MemberId.NONE
             && message.term() > 0;
     if (!plausible) {
-      core.countIgnored();
+      core.countIgnoredMessage();
       return;
     }
     if (!message.isBulk()) {

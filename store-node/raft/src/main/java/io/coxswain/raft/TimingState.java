@@ -50,7 +50,7 @@ final class TimingState {
     heardEpoch = timing.epoch();
   }
 
-  void setLocalMinimum(long electionNanos) {
+  void setLocalMinElectionTimeout(long electionNanos) {
     localMinimumNanos = electionNanos;
   }
 
@@ -70,13 +70,13 @@ final class TimingState {
 
   /// How long this voter ignores vote requests after hearing from the leader (leader stickiness).
   /// It excludes the local minimum, which must not delay other members' elections.
-  long stickinessNanos() {
+  long leaderStickinessNanos() {
     return Math.max(current().electionNanos(), heardElectionNanos);
   }
 
   /// How long this member waits before it campaigns, before jitter.
   long electionNanos() {
-    return Math.max(stickinessNanos(), localMinimumNanos);
+    return Math.max(leaderStickinessNanos(), localMinimumNanos);
   }
 
   long jitterNanos() {

@@ -42,12 +42,12 @@ class EntryBufferTest {
   @Test
   void findsTheLastEntryOfAnEarlierTerm() {
     EntryBuffer buffer = filled(4, 1, 2, 2, 5, 5, 7);
-    assertThat(buffer.lastWithTermAtMost(9, 7)).isEqualTo(9);
-    assertThat(buffer.lastWithTermAtMost(9, 6)).isEqualTo(8);
-    assertThat(buffer.lastWithTermAtMost(9, 4)).isEqualTo(6);
-    assertThat(buffer.lastWithTermAtMost(7, 6)).isEqualTo(7);
-    assertThat(buffer.lastWithTermAtMost(9, 1)).isEqualTo(4);
-    assertThat(buffer.lastWithTermAtMost(9, 0)).isEqualTo(4);
+    assertThat(buffer.lastIndexWithTermAtMost(9, 7)).isEqualTo(9);
+    assertThat(buffer.lastIndexWithTermAtMost(9, 6)).isEqualTo(8);
+    assertThat(buffer.lastIndexWithTermAtMost(9, 4)).isEqualTo(6);
+    assertThat(buffer.lastIndexWithTermAtMost(7, 6)).isEqualTo(7);
+    assertThat(buffer.lastIndexWithTermAtMost(9, 1)).isEqualTo(4);
+    assertThat(buffer.lastIndexWithTermAtMost(9, 0)).isEqualTo(4);
   }
 
   /// The ring against a plain deque, over many wraps and growths.

@@ -17,7 +17,7 @@ class TimingStateTest {
     timing.onHeartbeat(7, SLOW);
     timing.onHeartbeat(7, QUICK);
 
-    assertThat(timing.stickinessNanos()).isEqualTo(SLOW.electionNanos());
+    assertThat(timing.leaderStickinessNanos()).isEqualTo(SLOW.electionNanos());
     assertThat(timing.adoptedEpoch()).isEqualTo(SLOW.epoch());
   }
 
@@ -26,6 +26,6 @@ class TimingStateTest {
     timing.onHeartbeat(7, SLOW);
     timing.onHeartbeat(8, QUICK);
 
-    assertThat(timing.stickinessNanos()).isEqualTo(QUICK.electionNanos());
+    assertThat(timing.leaderStickinessNanos()).isEqualTo(QUICK.electionNanos());
   }
 }

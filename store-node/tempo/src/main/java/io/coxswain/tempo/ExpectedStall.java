@@ -47,7 +47,7 @@ record ExpectedStall(Stall stall, double perHour) {
           ages.add(other.ageMillis());
         }
       }
-      if (ages.size() >= REPEATS_MIN && isOngoing(ages)) {
+      if (ages.size() >= REPEATS_MIN && isSeriesOngoing(ages)) {
         long span = Math.max(ages.getLast(), SPAN_MILLIS_MIN);
         expected.add(new ExpectedStall(stall, HOUR_MILLIS / span));
       }
@@ -62,7 +62,7 @@ record ExpectedStall(Stall stall, double perHour) {
 
   /// Whether the series is ongoing, given the ages of its stalls, newest first. It uses the median
   /// interval, so that a long gap between two bursts has no effect.
-  private static boolean isOngoing(List<Long> ages) {
+  private static boolean isSeriesOngoing(List<Long> ages) {
     if (ages.getFirst() < QUIET_MILLIS_MIN) {
       return true;
     }

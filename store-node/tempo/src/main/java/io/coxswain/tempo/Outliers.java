@@ -30,9 +30,10 @@ final class Outliers {
   /// Returns the voters to exclude: spare tie-breakers and distant voters. The remaining reachable
   /// voters still form a quorum.
   ///
-  /// @param before the voters that are currently excluded
-  static Set<String> findVotersToExclude(Measurements all, TempoBounds bounds, Set<String> before) {
-    Set<String> farBefore = new HashSet<>(before);
+  /// @param currentlyExcluded the voters that are currently excluded
+  static Set<String> findVotersToExclude(
+      Measurements all, TempoBounds bounds, Set<String> currentlyExcluded) {
+    Set<String> farBefore = new HashSet<>(currentlyExcluded);
     farBefore.removeAll(all.spare());
     Set<String> excluded = new HashSet<>(all.spare());
     excluded.addAll(
@@ -40,19 +41,19 @@ final class Outliers {
     return Set.copyOf(excluded);
   }
 
-  /// @param voters the number of all voters, which decides the quorum
+  /// @param voterCount the number of all voters, which decides the quorum
   private static Set<String> distantVoters(
-      Measurements measured, int voters, TempoBounds bounds, Set<String> before) {
+      Measurements measured, int voterCount, TempoBounds bounds, Set<String> currentlyExcluded) {
     List<String> reached =
         measured.links().stream()
             .flatMap(link -> Stream.of(link.from(), link.to()))
             .distinct()
             .sorted()
             .toList();
-    int unreachable = voters - reached.size();
-    int spare = (voters - 1) / 2 - unreachable;
-    double margin = before.isEmpty() ? 1 : RETURN_MARGIN;
-    if (isCloseToBest(measured, bounds, margin * TempoFormula.ELECTION_MILLIS_MIN)) {
+    int unreachable = voterCount - reached.size();
+    int spare = (voterCount - 1) / 2 - unreachable;
+    double margin = currentlyExcluded.isEmpty() ? 1 : RETURN_MARGIN;
+    if (isTimeoutCloseToBest(measured, bounds, margin * TempoFormula.ELECTION_MILLIS_MIN)) {
       return Set.of();
     }
     List<Set<String>> choices = subsets(reached, Math.min(spare, EXCLUDED_MAX));
@@ -63,15 +64,16 @@ final class Outliers {
             .min()
             .orElseThrow();
     return choices.stream()
-        .filter(out -> isCloseToBest(measured.withoutVoters(out), bounds, margin * best))
+        .filter(out -> isTimeoutCloseToBest(measured.withoutVoters(out), bounds, margin * best))
         .min(
             Comparator.<Set<String>>comparingInt(Set::size)
-                .thenComparing(out -> !out.equals(before))
+                .thenComparing(out -> !out.equals(currentlyExcluded))
                 .thenComparing(out -> measured.leader().filter(out::contains).isPresent()))
         .orElse(Set.of());
   }
 
-  private static boolean isCloseToBest(Measurements kept, TempoBounds bounds, double bestMillis) {
+  private static boolean isTimeoutCloseToBest(
+      Measurements kept, TempoBounds bounds, double bestMillis) {
     return new TempoFormula(kept, bounds).timeoutForRoundTripMillis() <= FACTOR * bestMillis;
   }
 

@@ -23,12 +23,12 @@ public enum Profile {
   }
 
   /// The election timeout of a cluster without stalls, in round trips.
-  public int roundTrips() {
+  public int roundTripsPerElectionTimeout() {
     return roundTrips;
   }
 
   /// A penalty added to the measured cost of a leader change, to prevent flapping.
-  long changePenaltyMillis() {
+  long leaderChangePenaltyMillis() {
     return changePenaltyMillis;
   }
 }

@@ -53,7 +53,7 @@ final class StallModel {
     this.expected = ExpectedStall.selectRecurring(measured.stalls());
     this.heartbeatMillis = heartbeatMillis;
     this.leaderChangeMillis = leaderChangeMillis(measured);
-    this.penaltyMillis = profile.changePenaltyMillis();
+    this.penaltyMillis = profile.leaderChangePenaltyMillis();
     this.leases = measured.leases();
   }
 

@@ -48,7 +48,8 @@ public final class TempoFormula {
 
   /// The election timeout that the round-trip time alone requires, before rounding and clamping.
   double timeoutForRoundTripMillis() {
-    return Math.max((double) minTimeoutMillis(), bounds.profile().roundTrips() * roundTrip);
+    return Math.max(
+        (double) minTimeoutMillis(), bounds.profile().roundTripsPerElectionTimeout() * roundTrip);
   }
 
   private long minTimeoutMillis() {
@@ -72,12 +73,13 @@ public final class TempoFormula {
   private long desiredTimeoutMillis(StallModel stalls) {
     long forGaps =
         cheapestTimeoutMillis(stalls, Stall.Kind.QUORUM_GAP::equals, Timing.ELECTION_MILLIS_MAX);
-    return cheapestTimeoutMillis(stalls, _ -> true, Math.max(forGaps, longestWaitMillis(stalls)));
+    return cheapestTimeoutMillis(
+        stalls, _ -> true, Math.max(forGaps, longestLeaderWaitMillis(stalls)));
   }
 
   private long cheapestTimeoutMillis(
       StallModel stalls, Predicate<Stall.Kind> kinds, long longestMillis) {
-    long baseline = baselineMillis();
+    long baseline = baselineTimeoutMillis();
     long best = baseline;
     double least = stalls.costMillis(baseline, kinds);
     for (long election : Ladder.electionTimeoutsFrom(minTimeoutMillis())) {
@@ -93,17 +95,18 @@ public final class TempoFormula {
   /// Returns the longest election timeout that is worth waiting for a stalled leader. Without this
   /// limit, the timeout would grow along with the leader's pauses, and each pause would block
   /// writes until it ended.
-  long longestWaitMillis(StallModel stalls) {
-    return Ladder.roundUpElectionTimeout(stalls.leaderReplacementCostMillis(baselineMillis()));
+  long longestLeaderWaitMillis(StallModel stalls) {
+    return Ladder.roundUpElectionTimeout(
+        stalls.leaderReplacementCostMillis(baselineTimeoutMillis()));
   }
 
   /// The election timeout without stalls.
-  long baselineMillis() {
+  long baselineTimeoutMillis() {
     return Ladder.roundUpElectionTimeout(timeoutForRoundTripMillis());
   }
 
   Target computeTarget(StallModel stalls) {
-    long baseline = baselineMillis();
+    long baseline = baselineTimeoutMillis();
     long wanted = desiredTimeoutMillis(stalls);
     Cause cause = explainTimeout(stalls, wanted, baseline);
     Timing timing = clampedTiming(wanted);
@@ -132,7 +135,7 @@ public final class TempoFormula {
           "replaces a leader that stalled "
               + describeStalls(stalls.recurringStalls(Stall.Kind::endsWithElection)));
     }
-    int times = bounds.profile().roundTrips();
+    int times = bounds.profile().roundTripsPerElectionTimeout();
     if (times * roundTrip >= minTimeoutMillis()) {
       return new Cause(Binding.ROUND_TRIP, times + " x " + describeSlowestLink());
     }

@@ -68,7 +68,7 @@ public final class TempoPlanner {
     memory =
         new TempoMemory(
             before.observedMillis() + elapsed,
-            isRaiseWanted() ? before.raiseWantedMillis() + elapsed : 0,
+            needsLongerTimeouts() ? before.raiseWantedMillis() + elapsed : 0,
             lower.equalsIgnoringJitter(current) ? 0 : before.calmMillis() + calm,
             before.unchangedMillis() + elapsed,
             forgotten ? Hold.NONE : before.hold(),
@@ -87,26 +87,27 @@ public final class TempoPlanner {
       return planChange(new Target(nearest, Binding.BOUND, reason), memory.hold());
     }
     if (memory.unchangedMillis() >= CHANGE_INTERVAL_MILLIS) {
-      if (isRaiseWanted()
-          && (isRaisedByStalls() || memory.raiseWantedMillis() > ROUND_TRIP_RAISE_DELAY_MILLIS)) {
+      if (needsLongerTimeouts()
+          && (stallsRequireLongerTimeout()
+              || memory.raiseWantedMillis() > ROUND_TRIP_RAISE_DELAY_MILLIS)) {
         // If a starting member caused the stalls, raise the timeouts without extending the backoff.
         // They are then lowered soon after the member has caught up.
-        boolean temporary = input.disturbed() && isRaisedByStalls();
+        boolean temporary = input.disturbed() && stallsRequireLongerTimeout();
         return planChange(
             targetWithReason(raisedTiming()),
             temporary ? memory.hold() : memory.hold().afterIncrease());
       }
-      if (canLower() && !isDecreaseUrgent() && isInitialTimeoutTooLong()) {
-        long election = Math.max(lower.electionMillis(), formula.longestWaitMillis(stalls));
+      if (canLowerTimeouts() && !isDecreaseUrgent() && isInitialTimeoutTooLong()) {
+        long election = Math.max(lower.electionMillis(), formula.longestLeaderWaitMillis(stalls));
         return planChange(
             targetForDecreaseTo(clampedTiming(lower.heartbeatMillis(), election)), memory.hold());
       }
-      if (canLower() && (isDecreaseUrgent() || millisUntilDecrease() == 0)) {
+      if (canLowerTimeouts() && (isDecreaseUrgent() || millisUntilDecrease() == 0)) {
         return planChange(nextDecreaseTarget(), memory.hold().afterDecrease());
       }
     }
     OptionalLong settlesIn =
-        canLower() ? OptionalLong.of(millisUntilDecrease()) : OptionalLong.empty();
+        canLowerTimeouts() ? OptionalLong.of(millisUntilDecrease()) : OptionalLong.empty();
     return new TempoPlan(Optional.empty(), target, settlesIn, memory);
   }
 
@@ -146,7 +147,7 @@ public final class TempoPlanner {
     return memory.observedMillis() < OBSERVE_MILLIS
         && !stalls.recurringStalls(Stall.Kind::endsWithElection).isEmpty()
         && current.electionMillis()
-            > Math.max(lower.electionMillis(), formula.longestWaitMillis(stalls));
+            > Math.max(lower.electionMillis(), formula.longestLeaderWaitMillis(stalls));
   }
 
   /// Whether the next decrease stops at etcd's defaults because the cluster is new.
@@ -162,13 +163,13 @@ public final class TempoPlanner {
         Math.clamp(DEFAULT_ELECTION_MILLIS, lower.electionMillis(), current.electionMillis()));
   }
 
-  private boolean isRaiseWanted() {
+  private boolean needsLongerTimeouts() {
     return target.timing().electionMillis() > current.electionMillis()
         || target.timing().heartbeatMillis() > current.heartbeatMillis();
   }
 
-  private boolean isRaisedByStalls() {
-    return target.timing().electionMillis() > formula.baselineMillis();
+  private boolean stallsRequireLongerTimeout() {
+    return target.timing().electionMillis() > formula.baselineTimeoutMillis();
   }
 
   private Timing raisedTiming() {
@@ -178,7 +179,7 @@ public final class TempoPlanner {
   }
 
   private Timing loweredTiming() {
-    if (isRaiseWanted() || target.timing().equalsIgnoringJitter(current)) {
+    if (needsLongerTimeouts() || target.timing().equalsIgnoringJitter(current)) {
       return current;
     }
     Timing safe =
@@ -190,7 +191,7 @@ public final class TempoPlanner {
             safe.electionMillis(), target.timing().electionMillis(), current.electionMillis()));
   }
 
-  private boolean canLower() {
+  private boolean canLowerTimeouts() {
     return !lower.equalsIgnoringJitter(current) && kept.isComplete();
   }
 

@@ -215,7 +215,7 @@ class BoundariesTest {
         Set.of(
             "io.coxswain.server.base.lane.LaneThread", // the thread of a lane
             "io.coxswain.server.base.tls.CertificateVerifier", // a JDK signature names sockets
-            "io.coxswain.server.base.metrics.ProcessFigures", // reads process statistics
+            "io.coxswain.server.base.metrics.EtcdProcessMetrics", // reads process statistics
             "io.coxswain.server.node.CoxswainStore", // main()
             "io.coxswain.server.node.StoreNode", // waits for the first election
             "io.coxswain.server.cluster.discovery.Discovery", // waits before the member bootstraps

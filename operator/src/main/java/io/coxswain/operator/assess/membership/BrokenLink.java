@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public record BrokenLink(MemberId from, MemberId to) {
   /// The broken links among these voters.
   public static List<BrokenLink> findAmong(ClusterView view, Set<MemberId> voters) {
-    return view.listedReports()
+    return view.memberReports()
         .flatMap(report -> Stream.concat(disconnectedLinks(report), diagnosedLinks(report)))
         .filter(link -> voters.contains(link.from) && voters.contains(link.to))
         .distinct()

@@ -46,7 +46,7 @@ public final class CorruptAlarms {
                 .findFirst()
                 .map(member ->
                     "the data of %s differs from that of the other members; remove that member"
-                        .formatted(Health.describe(member))))
+                        .formatted(Health.describeNonLocal(member))))
         .orElseGet(() ->
             "the member whose data differed was removed; to resume writes, run: kubectl coxswain connect %s -n %s -- etcdctl alarm disarm"
                 .formatted(name, namespace));

@@ -107,17 +107,19 @@ public record Health(Set<MemberId> voters, Set<MemberId> healthy) {
             .filter(entry -> isUnhealthyVoter(entry.getValue()))
             .map(Map.Entry::getKey);
     Stream<String> elsewhere =
-        view.nonLocalMembers().stream().filter(this::isUnhealthyVoter).map(Health::describe);
+        view.nonLocalMembers().stream()
+            .filter(this::isUnhealthyVoter)
+            .map(Health::describeNonLocal);
     return Stream.concat(pods, elsewhere).toList();
   }
 
   /// Describes a member that does not run in this StoreCluster's pods.
-  public static String describe(MemberReport.Listed elsewhere) {
-    if (!elsewhere.site().getName().isEmpty()) {
-      return "%s in site %s".formatted(elsewhere.name(), elsewhere.site().getName());
+  public static String describeNonLocal(MemberReport.Listed nonLocalMember) {
+    if (!nonLocalMember.site().getName().isEmpty()) {
+      return "%s in site %s".formatted(nonLocalMember.name(), nonLocalMember.site().getName());
     }
     return "member %s at %s"
-        .formatted(elsewhere.memberId(), String.join(", ", elsewhere.peerUrls()));
+        .formatted(nonLocalMember.memberId(), String.join(", ", nonLocalMember.peerUrls()));
   }
 
   private boolean isUnhealthyVoter(MemberReport.Listed member) {

@@ -24,7 +24,7 @@ public final class LastKnownList {
     // Do not fall back to the PVCs if the status lists the members of all sites. An empty list can
     // then be correct, because a site may have no members.
     return listed.isEmpty() && SiteUrls.recordedMembers(view).isEmpty()
-        ? fromVolumes(view)
+        ? podNamesFromVolumes(view)
         : listed;
   }
 
@@ -57,7 +57,7 @@ public final class LastKnownList {
   /// Derives the members' pod names from the PVCs. A member ID on any PVC proves that a cluster
   /// existed. All PVCs with data then count, because some may not be annotated yet, and an extra
   /// pod is harmless.
-  private static List<String> fromVolumes(ClusterView view) {
+  private static List<String> podNamesFromVolumes(ClusterView view) {
     List<VolumeView> ours =
         view.volumes().values().stream()
             .filter(volume -> view.owns(volume) && volume.mayHoldData())

@@ -33,7 +33,7 @@ public final class SickMembers {
   public static Set<MemberId> ineligibleToLead(ClusterView view) {
     // Ignore the reports of sick members, which cannot tell their own faults from those of others.
     Set<MemberId> reported =
-        view.listedReports()
+        view.memberReports()
             .filter(report -> !report.health().isSick())
             .flatMap(report -> report.health().reported().getIneligibleIdsList().stream())
             .map(MemberId::new)
@@ -58,7 +58,7 @@ public final class SickMembers {
   }
 
   private static List<Finding> findings(ClusterView view) {
-    return HealthFindings.union(view.listedReports().map(report -> report.health().reported()));
+    return HealthFindings.union(view.memberReports().map(report -> report.health().reported()));
   }
 
   private static Set<MemberId> matchingFollowers(

@@ -57,7 +57,7 @@ public final class UnreachableLearner {
   private static Optional<String> checkLinks(ClusterView view, MemberReport.Listed learner) {
     Set<MemberId> healthy = Health.of(view).orElseThrow().healthy();
     Set<MemberId> connected =
-        view.listedReports()
+        view.memberReports()
             .filter(report ->
                 report.links().stream()
                     .anyMatch(
@@ -68,7 +68,7 @@ public final class UnreachableLearner {
         view.membership().orElseThrow().members().stream()
             .filter(voter ->
                 healthy.contains(voter.memberId()) && !connected.contains(voter.memberId()))
-            .map(MemberReport.Listed::label)
+            .map(MemberReport.Listed::nameOrId)
             .sorted()
             .toList();
     return missing.isEmpty()

@@ -27,7 +27,7 @@ public final class FeatureLevels {
   public static Optional<Integer> activeLevel(ClusterView view) {
     return Stream.concat(
             view.pods().keySet().stream()
-                .flatMap(pod -> report(view, pod).stream())
+                .flatMap(pod -> memberReport(view, pod).stream())
                 .map(report -> report.featureLevel().inForce()),
             recordedLevel(view).map(FeatureLevelStatus::current).stream())
         .max(Comparator.naturalOrder());
@@ -42,14 +42,14 @@ public final class FeatureLevels {
   /// The highest level that all members support; empty if that is unknown.
   public static Optional<Integer> supportedLevel(ClusterView view) {
     Optional<Integer> before = recordedLevel(view).map(FeatureLevelStatus::supported);
-    boolean complete = allRespond(view);
+    boolean complete = allMembersRespond(view);
     if (!complete && before.isEmpty()) {
       return Optional.empty();
     }
     return Stream.concat(
             Stream.concat(
                     view.membersByPod().keySet().stream()
-                        .flatMap(pod -> report(view, pod).stream()),
+                        .flatMap(pod -> memberReport(view, pod).stream()),
                     view.remoteReports())
                 .map(report -> report.featureLevel().supported()),
             before.filter(_ -> !complete).stream())
@@ -57,13 +57,14 @@ public final class FeatureLevels {
   }
 
   /// Whether every member and learner in the confirmed list has responded.
-  public static boolean allRespond(ClusterView view) {
+  public static boolean allMembersRespond(ClusterView view) {
     return view.membership().isPresent()
         && view.remoteReports().count() == view.nonLocalMembers().size()
-        && view.membersByPod().keySet().stream().allMatch(pod -> report(view, pod).isPresent());
+        && view.membersByPod().keySet().stream()
+            .allMatch(pod -> memberReport(view, pod).isPresent());
   }
 
-  private static Optional<MemberReport> report(ClusterView view, String pod) {
+  private static Optional<MemberReport> memberReport(ClusterView view, String pod) {
     return view.report(pod).filter(report -> report.clusterId().toString().equals(clusterId(view)));
   }
 

@@ -33,7 +33,7 @@ public record Release(int major, int minor) implements Comparable<Release> {
   }
 
   /// The oldest release that a cluster at this feature level can be rolled back to; empty if the level is newer than this operator.
-  public static Optional<Release> oldestFor(int featureLevel) {
+  public static Optional<Release> oldestSupporting(int featureLevel) {
     return Optional.ofNullable(OLDEST_BY_LEVEL.get(featureLevel));
   }
 
@@ -46,7 +46,7 @@ public record Release(int major, int minor) implements Comparable<Release> {
 
   /// Whether this release can be upgraded directly to `later`, in one rolling update.
   boolean canUpgradeTo(Release later) {
-    return !furthestMinor().isBefore(later) || later.equals(new Release(major + 1, 0));
+    return !newestDirectUpgrade().isBefore(later) || later.equals(new Release(major + 1, 0));
   }
 
   /// Whether members of both releases may be in one cluster.
@@ -55,7 +55,7 @@ public record Release(int major, int minor) implements Comparable<Release> {
   }
 
   /// The newest release of the same major version that this release can upgrade to directly.
-  Release furthestMinor() {
+  Release newestDirectUpgrade() {
     return SKIPS.getOrDefault(this, new Release(major, minor + 1));
   }
 

@@ -13,7 +13,8 @@ public final class SiteSkew {
   /// Why this site must not move to a version. A step towards another site's version is allowed, so that an existing skew can be fixed.
   static Optional<String> updateRefusal(ClusterView view, VersionStatus wanted, Release target) {
     return Release.parse(wanted.current())
-        .flatMap(current -> findRemote(view, other -> widensSkew(current, target, other)))
+        .flatMap(current ->
+            describeMatchingRemoteMember(view, other -> widensSkew(current, target, other)))
         .map(remote ->
             "cannot update to %s while %s; update that site first, or set the version back to %s"
                 .formatted(WantedVersion.imageVersion(wanted), remote, wanted.current()));
@@ -32,7 +33,7 @@ public final class SiteSkew {
         .filter(version -> version.current() == null)
         .map(WantedVersion::imageVersion)
         .flatMap(version ->
-            findTooDistant(view, version)
+            describeIncompatibleMember(view, version)
                 .map(remote ->
                     "cannot join with version %s while %s; set spec.version to that version"
                         .formatted(version, remote)));
@@ -44,7 +45,7 @@ public final class SiteSkew {
     return view.membersByPod().keySet().stream()
         .flatMap(pod -> view.report(pod).stream())
         .flatMap(local ->
-            findTooDistant(view, local.version())
+            describeIncompatibleMember(view, local.version())
                 .map(remote ->
                     "%s runs %s, but %s; upgrade the older site one minor version at a time"
                         .formatted(local.name(), local.version(), remote))
@@ -52,11 +53,13 @@ public final class SiteSkew {
         .findFirst();
   }
 
-  private static Optional<String> findTooDistant(ClusterView view, String version) {
-    return Release.parse(version).flatMap(own -> findRemote(view, other -> !own.canRunWith(other)));
+  private static Optional<String> describeIncompatibleMember(ClusterView view, String version) {
+    return Release.parse(version)
+        .flatMap(own -> describeMatchingRemoteMember(view, other -> !own.canRunWith(other)));
   }
 
-  private static Optional<String> findRemote(ClusterView view, Predicate<Release> matches) {
+  private static Optional<String> describeMatchingRemoteMember(
+      ClusterView view, Predicate<Release> matches) {
     return view.remoteReports()
         .filter(report -> Release.parse(report.version()).filter(matches).isPresent())
         .findFirst()

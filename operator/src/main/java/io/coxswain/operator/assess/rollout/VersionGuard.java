@@ -62,7 +62,7 @@ public final class VersionGuard {
         .filter(oldest -> !oldest.canUpgradeTo(release))
         .map(oldest ->
             "cannot upgrade from %s to %s: upgrade one minor version at a time, starting with %s"
-                .formatted(oldest, version, oldest.furthestMinor()));
+                .formatted(oldest, version, oldest.newestDirectUpgrade()));
   }
 
   private Optional<String> rollbackRefusal(Release current) {
@@ -73,7 +73,10 @@ public final class VersionGuard {
           "cannot downgrade from %s to %s while the feature level is unknown, because it may have been raised; set %s back to %s, or wait until the cluster has a leader"
               .formatted(wanted.current(), version, versionFieldPath(), wanted.current()));
     }
-    if (level.flatMap(Release::oldestFor).filter(oldest -> !release.isBefore(oldest)).isEmpty()) {
+    if (level
+        .flatMap(Release::oldestSupporting)
+        .filter(oldest -> !release.isBefore(oldest))
+        .isEmpty()) {
       return Optional.of(
           "cannot downgrade from %s to %s because the older version may not be able to read the data; set %s back to %s, or restore a backup into a new cluster"
               .formatted(wanted.current(), version, versionFieldPath(), wanted.current()));

@@ -32,8 +32,8 @@ public final class WantedVersion {
   }
 
   /// The desired version of a cluster whose status already records one.
-  public static VersionStatus of(StoreClusterSpec spec, VersionStatus present) {
-    return resolve(spec, present.current(), defaults(present));
+  public static VersionStatus of(StoreClusterSpec spec, VersionStatus recordedVersion) {
+    return resolve(spec, recordedVersion.current(), defaults(recordedVersion));
   }
 
   public static boolean haveSameTargetAndImage(VersionStatus one, @Nullable VersionStatus other) {
@@ -45,21 +45,23 @@ public final class WantedVersion {
   /// The version to write to the status. After a completed rollout, the target becomes the default
   /// for a spec that names no version.
   public static @Nullable VersionStatus forStatus(ClusterView view) {
-    VersionStatus present = view.status().version();
+    VersionStatus recordedVersion = view.status().version();
     boolean reached =
         view.hasFormed()
             && !view.pods().isEmpty()
             && view.pods().keySet().stream().allMatch(view::isReady)
             && Rollout.of(view).isComplete();
-    return present == null || !reached
-        ? present
-        : present.withDefaults(new Defaults(present.target(), defaults(present).repository()));
+    return recordedVersion == null || !reached
+        ? recordedVersion
+        : recordedVersion.withDefaults(
+            new Defaults(recordedVersion.target(), defaults(recordedVersion).repository()));
   }
 
   /// Whether the spec asks for another image than the one in status.
   public static boolean changesImage(ClusterView view) {
-    VersionStatus present = view.status().version();
-    return present != null && !of(view.spec(), present).image().equals(present.image());
+    VersionStatus recordedVersion = view.status().version();
+    return recordedVersion != null
+        && !of(view.spec(), recordedVersion).image().equals(recordedVersion.image());
   }
 
   /// Returns the image's tag if the tag is a version number. For a digest or any other tag, returns
@@ -96,11 +98,12 @@ public final class WantedVersion {
   }
 
   /// Derives the defaults from the image if an older operator did not record them.
-  private static Defaults defaults(VersionStatus present) {
-    Defaults known = present.defaults();
+  private static Defaults defaults(VersionStatus recordedVersion) {
+    Defaults known = recordedVersion.defaults();
     return known != null
         ? known
         : new Defaults(
-            present.target(), present.image().replaceFirst("@.*", "").replaceFirst(":[^:/]*$", ""));
+            recordedVersion.target(),
+            recordedVersion.image().replaceFirst("@.*", "").replaceFirst(":[^:/]*$", ""));
   }
 }

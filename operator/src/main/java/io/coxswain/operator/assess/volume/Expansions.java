@@ -25,12 +25,12 @@ public final class Expansions {
   /// Whether an expansion was requested, is still needed, and has not completed.
   public static boolean isPending(ClusterView view, VolumeView volume) {
     long wanted = WantedSpace.volumeBytes(view);
-    return volume.bound() && volume.capacityBytes() < wanted && wanted <= volume.requestedBytes();
+    return volume.isBound() && volume.capacityBytes() < wanted && wanted <= volume.requestedBytes();
   }
 
   /// Whether the storage provider has granted the size in the spec, at least for the block device.
   public static boolean isGranted(ClusterView view, VolumeView volume) {
-    return volume.bound()
+    return volume.isBound()
         && volume.requestedBytes() == WantedSpace.volumeBytes(view)
         && (!isPending(view, volume) || volume.expansion().fileSystemPendingSince().isPresent());
   }
@@ -41,11 +41,11 @@ public final class Expansions {
     return podAtRequestTime(view, volume)
         .filter(_ ->
             isPending(view, volume)
-                && hasPassed(view, volume.expansion().fileSystemPendingSince(), ONLINE_MAX));
+                && hasElapsed(view, volume.expansion().fileSystemPendingSince(), ONLINE_MAX));
   }
 
   /// Why the volume will not get the size in the spec; empty if it has that size or still may get it.
-  public static Optional<String> failure(ClusterView view, VolumeView volume) {
+  public static Optional<String> failureReason(ClusterView view, VolumeView volume) {
     if (!isPending(view, volume)) {
       return Optional.empty();
     }
@@ -58,7 +58,7 @@ public final class Expansions {
     if (expansion.infeasible()) {
       return Optional.of("the storage provider rejected the size");
     }
-    return hasPassed(view, expansion.requestedAt(), EXPANSION_MAX) && !awaitsRestart(view, volume)
+    return hasElapsed(view, expansion.requestedAt(), EXPANSION_MAX) && !awaitsRestart(view, volume)
         ? Optional.of("it did not grow within %d minutes".formatted(EXPANSION_MAX.toMinutes()))
         : Optional.empty();
   }
@@ -76,7 +76,7 @@ public final class Expansions {
             pod -> !pod.deleting() && volume.expansion().podUid().equals(Optional.of(pod.uid())));
   }
 
-  private static boolean hasPassed(ClusterView view, Optional<Instant> since, Duration time) {
+  private static boolean hasElapsed(ClusterView view, Optional<Instant> since, Duration time) {
     return since.filter(start -> !view.now().isBefore(start.plus(time))).isPresent();
   }
 }

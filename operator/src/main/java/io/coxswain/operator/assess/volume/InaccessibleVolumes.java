@@ -19,7 +19,7 @@ public final class InaccessibleVolumes {
   private InaccessibleVolumes() {}
 
   /// Why a pod will never start from its volume; empty if it runs or still may.
-  static Optional<LostData.Loss> of(ClusterView view, PodView pod) {
+  static Optional<LostData.Loss> detectLoss(ClusterView view, PodView pod) {
     Optional<VolumePlace> place =
         Optional.ofNullable(view.volumes().get(view.names().volume(pod.name())))
             .flatMap(VolumeView::place);

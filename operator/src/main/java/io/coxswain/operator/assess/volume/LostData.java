@@ -32,7 +32,8 @@ public final class LostData {
   public static Optional<Loss> of(ClusterView view, String pod) {
     return Optional.ofNullable(view.pods().get(pod))
         .filter(found -> !found.running() && !found.deleting())
-        .flatMap(found -> confirmedLoss(found).or(() -> InaccessibleVolumes.of(view, found)));
+        .flatMap(
+            found -> confirmedLoss(found).or(() -> InaccessibleVolumes.detectLoss(view, found)));
   }
 
   /// Whether a member has repeatedly exited because its volume is empty.

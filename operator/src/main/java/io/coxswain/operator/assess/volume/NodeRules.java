@@ -36,15 +36,16 @@ public final class NodeRules {
   public static boolean matches(NodeSelector selector, NodeView node) {
     return selector.getNodeSelectorTerms().stream()
         .filter(term ->
-            !rules(term.getMatchExpressions()).isEmpty() || !rules(term.getMatchFields()).isEmpty())
+            !orEmpty(term.getMatchExpressions()).isEmpty()
+                || !orEmpty(term.getMatchFields()).isEmpty())
         .anyMatch(term -> isSatisfied(term, node));
   }
 
   private static boolean isSatisfied(NodeSelectorTerm term, NodeView node) {
-    return rules(term.getMatchExpressions()).stream()
+    return orEmpty(term.getMatchExpressions()).stream()
             .allMatch(rule -> isSatisfied(rule, node.labels().get(rule.getKey())))
         // The only field that matchFields supports is metadata.name.
-        && rules(term.getMatchFields()).stream().allMatch(rule -> isSatisfied(rule, node.name()));
+        && orEmpty(term.getMatchFields()).stream().allMatch(rule -> isSatisfied(rule, node.name()));
   }
 
   private static boolean isSatisfied(NodeSelectorRequirement rule, @Nullable String value) {
@@ -54,14 +55,14 @@ public final class NodeRules {
       case "NotIn" -> value == null || !values.contains(value);
       case "Exists" -> value != null;
       case "DoesNotExist" -> value == null;
-      case "Gt" -> compare(value, values) > 0;
-      case "Lt" -> compare(value, values) < 0;
+      case "Gt" -> compareAsIntegers(value, values) > 0;
+      case "Lt" -> compareAsIntegers(value, values) < 0;
       default -> false;
     };
   }
 
   /// Compares as integers. Returns 0, which fails both Gt and Lt, if either side is not an integer.
-  private static int compare(@Nullable String value, List<String> values) {
+  private static int compareAsIntegers(@Nullable String value, List<String> values) {
     try {
       return value == null || values.size() != 1
           ? 0
@@ -71,7 +72,7 @@ public final class NodeRules {
     }
   }
 
-  private static List<NodeSelectorRequirement> rules(
+  private static List<NodeSelectorRequirement> orEmpty(
       @Nullable List<NodeSelectorRequirement> rules) {
     return rules == null ? List.of() : rules;
   }

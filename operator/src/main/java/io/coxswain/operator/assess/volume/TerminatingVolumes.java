@@ -58,7 +58,7 @@ public final class TerminatingVolumes {
             .map(Map.Entry::getValue)
             .toList();
     return sound.size() == 1
-        && healthyInOtherSites(view) == 0
+        && healthyRemoteVoterCount(view) == 0
         && sound.getFirst().equals(view.membersByPod().get(pod))
         && Health.of(view)
             .filter(health -> health.healthy().contains(sound.getFirst().memberId()))
@@ -83,8 +83,8 @@ public final class TerminatingVolumes {
   /// Whether a PVC is being deleted while a member's pod uses it. The PVC's labels are ignored,
   /// because it holds the member's data regardless of its owner.
   private static boolean isTerminatingMemberVolume(ClusterView view, VolumeView volume) {
-    return volume.deleting()
-        && volume.bound()
+    return volume.isDeleting()
+        && volume.isBound()
         && isInUse(view, volume.pod())
         && LastKnownList.hasMember(view, volume.pod());
   }
@@ -109,12 +109,12 @@ public final class TerminatingVolumes {
             .collect(Collectors.toSet());
     int safe = (int) healthy.stream().filter(other -> !isUsedBy(view, other)).count();
     return !healthy.contains(pod)
-        && QuorumMath.canCommit(health.voterCount(), safe + healthyInOtherSites(view));
+        && QuorumMath.canCommit(health.voterCount(), safe + healthyRemoteVoterCount(view));
   }
 
   /// The number of healthy voters in other sites. Their data counts as safe, because the operators
   /// of those sites protect their own PVCs.
-  private static int healthyInOtherSites(ClusterView view) {
+  private static int healthyRemoteVoterCount(ClusterView view) {
     return view.site()
         .flatMap(_ -> Health.of(view))
         .map(health -> health.healthyNonLocalCount(view))

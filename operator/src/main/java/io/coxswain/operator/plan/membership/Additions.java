@@ -58,7 +58,7 @@ final class Additions {
         checkOrdinalReusable(view, pod)
             .or(() -> retryAfterFailure(view, pod))
             .orElseGet(() ->
-                Joins.of(view, pod).isPresent()
+                Joins.currentAttempt(view, pod).isPresent()
                     ? recreatePodWithOutdatedTls(view, pod)
                         .or(() -> endCrashLoop(view, pod))
                         .orElseGet(() -> addLearner(view, pod))
@@ -104,7 +104,7 @@ final class Additions {
   }
 
   private static Optional<Decision> retryAfterFailure(ClusterView view, String pod) {
-    Optional<OperationStatus> join = Joins.of(view, pod);
+    Optional<OperationStatus> join = Joins.currentAttempt(view, pod);
     return join.flatMap(Joins::pendingBackoff)
         .map(failed ->
             view.now().isBefore(Instant.parse(failed.retryAt()))
@@ -125,7 +125,7 @@ final class Additions {
   }
 
   private static Optional<Decision> handleLeftoverVolume(ClusterView view, VolumeView leftover) {
-    if (leftover.deleting()) {
+    if (leftover.isDeleting()) {
       // A deleted PVC stays Terminating until its pod, which has no member, is gone.
       return Optional.of(
           FreshVolume.planNextStep(view, leftover, Reason.SCALING_OUT, "its member was removed"));

@@ -49,7 +49,7 @@ public final class FinishRemoval implements Rule {
   /// exist. It would block the next member with that ordinal.
   private static Optional<Decision> deleteUnboundVolume(ClusterView view, StatefulSetView set) {
     return view.volumes().values().stream()
-        .filter(volume -> view.owns(volume) && !volume.mayHoldData() && !volume.deleting())
+        .filter(volume -> view.owns(volume) && !volume.mayHoldData() && !volume.isDeleting())
         .filter(volume -> view.names().ordinal(volume.pod()).orElse(0) >= set.replicas())
         .filter(volume -> !view.pods().containsKey(volume.pod()))
         .map(FinishRemoval::delete)
@@ -72,7 +72,7 @@ public final class FinishRemoval implements Rule {
                       .formatted(pod.name())))
           : Optional.empty();
     }
-    return volume.deleting() ? Optional.empty() : Optional.of(delete(volume));
+    return volume.isDeleting() ? Optional.empty() : Optional.of(delete(volume));
   }
 
   private static Decision cleanUpInnerOrdinal(

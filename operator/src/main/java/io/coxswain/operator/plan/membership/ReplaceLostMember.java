@@ -35,7 +35,7 @@ public final class ReplaceLostMember implements Rule {
     if (!settled || situation.health().isEmpty()) {
       return Optional.empty();
     }
-    Optional<OperationStatus> begun = Replacements.inFlight(view);
+    Optional<OperationStatus> begun = Replacements.currentReplacement(view);
     if (begun.isPresent()) {
       return continueReplacement(situation, begun.get());
     }
@@ -82,8 +82,11 @@ public final class ReplaceLostMember implements Rule {
                     view,
                     OperationStatus.Type.REPLACE_MEMBER,
                     pod,
-                    Removals.leavingWithVolume(view, pod, member.memberId()))),
-            lost + (situation.isWanted(pod) ? "; replacing it with a new member" : "; removing it"))
+                    Removals.newRemovalRecord(view, pod, member.memberId()))),
+            lost
+                + (situation.isWithinDesiredCount(pod)
+                    ? "; replacing it with a new member"
+                    : "; removing it"))
         : waitDecision(lost + quorumWaitMessage(situation));
   }
 

@@ -62,7 +62,10 @@ public final class ScaleByOne implements Rule {
     // Remove a surplus learner first. It never becomes ready, so it would block all joins, restarts
     // and migrations.
     Optional<String> surplusLearner =
-        situation.learner().map(Map.Entry::getKey).filter(pod -> !situation.isWanted(pod));
+        situation
+            .learner()
+            .map(Map.Entry::getKey)
+            .filter(pod -> !situation.isWithinDesiredCount(pod));
     if (surplusLearner.isPresent()) {
       return Optional.of(scaleIn(situation, surplusLearner.get()));
     }
@@ -102,7 +105,7 @@ public final class ScaleByOne implements Rule {
     Leaving leaving =
         view.spec().storage().keepsRemoved()
             ? new Leaving(id.toString(), null)
-            : Removals.leavingWithVolume(view, pod, id);
+            : Removals.newRemovalRecord(view, pod, id);
     OperationStatus intent =
         Operations.begin(view, OperationStatus.Type.REMOVE_MEMBER, pod, leaving);
     if (!Removals.isRecorded(view, intent)) {

@@ -36,7 +36,7 @@ public final class TendLearner implements Rule {
     Optional<Map.Entry<String, MemberReport.Listed>> learner = situation.learner();
     if (learner.isEmpty()
         || situation.health().isEmpty()
-        || !situation.isWanted(learner.get().getKey())) {
+        || !situation.isWithinDesiredCount(learner.get().getKey())) {
       return Optional.empty();
     }
     String pod = learner.get().getKey();
@@ -68,7 +68,7 @@ public final class TendLearner implements Rule {
     boolean clean =
         !view.podBlockers().containsKey(pod)
             && Optional.ofNullable(view.pods().get(pod)).flatMap(PodView::lastError).isEmpty()
-            && Joins.of(view, pod)
+            && Joins.currentAttempt(view, pod)
                 .filter(join -> Joins.isOverdue(view, join, USUAL_START))
                 .isEmpty();
     return clean
@@ -91,11 +91,11 @@ public final class TendLearner implements Rule {
   private static Optional<Decision> removeIfOverdue(
       Situation situation, String pod, MemberReport.Listed member) {
     ClusterView view = situation.view();
-    Optional<OperationStatus> join = Joins.of(view, pod);
+    Optional<OperationStatus> join = Joins.currentAttempt(view, pod);
     if (join.isEmpty()) {
       return Optional.empty();
     }
-    if (Removals.of(view)
+    if (Removals.recordedRemoval(view)
         .filter(leaving -> leaving.memberId().equals(member.memberId().toString()))
         .isPresent()) {
       return Optional.of(

@@ -15,7 +15,7 @@ public final class RaiseFeatureLevel implements Rule {
   @Override
   public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
-    return FeatureLevelSoak.dueLevel(view)
+    return FeatureLevelSoak.levelToRaiseTo(view)
         .filter(_ -> FeatureLevelSoak.isRaiseRecorded(view))
         .map(level ->
             new Decision.Act(

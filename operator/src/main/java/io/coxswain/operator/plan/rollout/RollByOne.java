@@ -137,7 +137,7 @@ public final class RollByOne implements Rule {
 
   private static boolean hasVolume(ClusterView view, PodView pod) {
     return Optional.ofNullable(view.volumes().get(view.names().volume(pod.name())))
-        .filter(VolumeView::bound)
+        .filter(VolumeView::isBound)
         .isPresent();
   }
 
@@ -145,7 +145,7 @@ public final class RollByOne implements Rule {
     return "%s is not running with the new spec: %s; the rolling update is on hold until the pod runs or the change is reverted"
         .formatted(
             pod.name(),
-            PodTrouble.of(view, pod.name())
+            PodTrouble.whyNotRunning(view, pod.name())
                 .or(() -> pod.lastError().map(PodTrouble::describeTermination))
                 .orElse("its container is in a crash loop"));
   }

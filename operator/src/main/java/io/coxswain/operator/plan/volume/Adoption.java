@@ -89,7 +89,7 @@ public final class Adoption {
     // Do not wait for a Terminating PVC that a pod uses: it stays as long as that member runs.
     Optional<VolumeView> terminating =
         left.stream()
-            .filter(volume -> volume.deleting() && !view.pods().containsKey(volume.pod()))
+            .filter(volume -> volume.isDeleting() && !view.pods().containsKey(volume.pod()))
             .findFirst();
     if (terminating.isPresent()) {
       return Optional.of(

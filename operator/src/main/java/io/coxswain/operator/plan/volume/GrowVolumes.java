@@ -123,7 +123,7 @@ public final class GrowVolumes implements Rule {
     ClusterView view = situation.view();
     return view.volumes().values().stream()
         .filter(view::owns)
-        .filter(volume -> volume.bound() && !volume.deleting())
-        .filter(volume -> situation.isWanted(volume.pod()));
+        .filter(volume -> volume.isBound() && !volume.isDeleting())
+        .filter(volume -> situation.isWithinDesiredCount(volume.pod()));
   }
 }

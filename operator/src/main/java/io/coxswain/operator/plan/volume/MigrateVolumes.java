@@ -56,7 +56,7 @@ public final class MigrateVolumes implements Rule {
         // Handle PVCs that this StoreCluster does not own first, because they would block
         // recreating the StatefulSet.
         ? Adoption.planNextStep(view).or(() -> Optional.of(recreateStatefulSet(situation, set)))
-        : recreateUnboundVolume(view, set).or(() -> migrateNext(situation));
+        : recreateUnboundVolume(view, set).or(() -> migrateNextMember(situation));
   }
 
   private static Decision recreateStatefulSet(Situation situation, StatefulSetView set) {
@@ -86,7 +86,7 @@ public final class MigrateVolumes implements Rule {
   /// Migrates the next member. If the temporary extra member has an outdated volume, it goes first,
   /// to prove that new volumes can be provisioned. The exception is while another member's PVC is
   /// Terminating, when the extra member's copy of the data is kept.
-  private static Optional<Decision> migrateNext(Situation situation) {
+  private static Optional<Decision> migrateNextMember(Situation situation) {
     ClusterView view = situation.view();
     int replicas = view.spec().wantedReplicas();
     String spare = view.names().pod(replicas);
@@ -98,7 +98,7 @@ public final class MigrateVolumes implements Rule {
     boolean proven =
         Optional.ofNullable(view.volumes().get(view.names().volume(spare)))
             .filter(volume ->
-                VolumeMigration.isFromCurrentSpec(view, volume.madeFrom()) && !volume.deleting())
+                VolumeMigration.isFromCurrentSpec(view, volume.madeFrom()) && !volume.isDeleting())
             .isPresent();
     List<String> due = VolumeMigration.podsToMigrate(view);
     List<String> urgent =
@@ -113,10 +113,10 @@ public final class MigrateVolumes implements Rule {
                 ? StabilityGate.checkForDisruption(situation, what)
                 : StabilityGate.checkForRepair(situation, what))
             .map(MigrateVolumes::waitDecision)
-            .orElseGet(() -> removeNext(situation, pods)));
+            .orElseGet(() -> removeNextMember(situation, pods)));
   }
 
-  private static Decision removeNext(Situation situation, List<String> pods) {
+  private static Decision removeNextMember(Situation situation, List<String> pods) {
     ClusterView view = situation.view();
     LeaderView leader = view.confirmedLeader().orElseThrow();
     Comparator<String> leaderLast = Comparator.comparing(pod -> pod.equals(leader.pod()));
@@ -144,7 +144,7 @@ public final class MigrateVolumes implements Rule {
             view,
             OperationStatus.Type.MIGRATE_VOLUME,
             pod,
-            Removals.leavingWithVolume(view, pod, member.memberId())),
+            Removals.newRemovalRecord(view, pod, member.memberId())),
         Reason.MIGRATING_VOLUMES,
         "it will rejoin with a new volume");
   }

@@ -46,7 +46,7 @@ class TerminatingVolumeTest {
             "DeletePod config-0",
             "AddLearner config-0")
         .doesNotContain("EvictPod config-0");
-    assertThat(cluster.volumes.values()).hasSize(replicas).noneMatch(VolumeView::deleting);
+    assertThat(cluster.volumes.values()).hasSize(replicas).noneMatch(VolumeView::isDeleting);
     assertThat(cluster.pods.values()).allMatch(pod -> pod.template().equals(cluster.setTemplate));
   }
 
@@ -56,7 +56,7 @@ class TerminatingVolumeTest {
     scenario.cluster.update = UpdateSpecBuilder.builder().windows(List.of("12:00-13:00")).build();
     scenario.cluster.names.pods(3).forEach(scenario.cluster.disks::deleteByHand);
     scenario.stepsUntilRest();
-    assertThat(scenario.cluster.volumes.values()).hasSize(3).noneMatch(VolumeView::deleting);
+    assertThat(scenario.cluster.volumes.values()).hasSize(3).noneMatch(VolumeView::isDeleting);
   }
 
   @Test
@@ -183,7 +183,7 @@ class TerminatingVolumeTest {
 
     scenario.stepsUntilRest();
 
-    assertThat(scenario.cluster.volumes.values()).hasSize(1).noneMatch(VolumeView::deleting);
+    assertThat(scenario.cluster.volumes.values()).hasSize(1).noneMatch(VolumeView::isDeleting);
   }
 
   @Test
@@ -210,7 +210,7 @@ class TerminatingVolumeTest {
 
     scenario.stepsUntilRest();
 
-    assertThat(scenario.cluster.volumes.values()).hasSize(3).noneMatch(VolumeView::deleting);
+    assertThat(scenario.cluster.volumes.values()).hasSize(3).noneMatch(VolumeView::isDeleting);
   }
 
   @Test
@@ -222,7 +222,7 @@ class TerminatingVolumeTest {
 
     assertThat(scenario.stepsUntilRest()).doesNotContain("EvictPod config-0");
 
-    assertThat(scenario.cluster.volumes.values()).hasSize(1).noneMatch(VolumeView::deleting);
+    assertThat(scenario.cluster.volumes.values()).hasSize(1).noneMatch(VolumeView::isDeleting);
   }
 
   @Test
@@ -259,7 +259,7 @@ class TerminatingVolumeTest {
     scenario.stepsUntilRest();
 
     assertThat(cluster.voters()).hasSize(3);
-    assertThat(cluster.volumes.values()).hasSize(3).noneMatch(VolumeView::deleting);
+    assertThat(cluster.volumes.values()).hasSize(3).noneMatch(VolumeView::isDeleting);
   }
 
   private static void requestRecovery(VolumeScenario scenario) {

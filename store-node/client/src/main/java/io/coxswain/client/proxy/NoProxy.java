@@ -14,16 +14,16 @@ public final class NoProxy {
 
   /// Whether connections to `server` bypass the proxy. Loopback connections always do.
   ///
-  /// @param list the value of `NO_PROXY`
+  /// @param noProxy the value of `NO_PROXY`
   /// @param server the server's address, which must have a port
-  public static boolean bypassesProxy(String list, HostAndPort server) {
+  public static boolean bypassesProxy(String noProxy, HostAndPort server) {
     String host = server.getHost().toLowerCase(Locale.ROOT);
     return host.equals("localhost")
         || parseIpAddress(host).filter(InetAddress::isLoopbackAddress).isPresent()
         || Splitter.on(',')
             .trimResults()
             .omitEmptyStrings()
-            .splitToStream(list.toLowerCase(Locale.ROOT))
+            .splitToStream(noProxy.toLowerCase(Locale.ROOT))
             .anyMatch(entry -> matches(entry, host, server.getPort()));
   }
 

@@ -15,7 +15,7 @@ public final class ProxyLogin extends Authenticator {
   }
 
   /// Lets the JDK send a password with `CONNECT`. The JDK reads this setting once, before the process opens its first HTTP connection.
-  public static void allowForTunnels() {
+  public static void allowBasicAuthForTunnels() {
     System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "");
   }
 

@@ -21,7 +21,7 @@ public record Problem(
     String done,
     String remedy) {
   /// The findings of an assessment, the harmful ones first.
-  public static List<Problem> allOf(Assessment assessment) {
+  public static List<Problem> fromAssessment(Assessment assessment) {
     return Stream.concat(
             assessment.getFindingsList().stream(), assessment.getFurtherFindingsList().stream())
         .sorted(Comparator.comparing(finding -> !finding.getHarmful()))

@@ -42,10 +42,10 @@ public record Connectivity(
     return there.compareTo(back) > 0 ? there : back;
   }
 
-  /// Whether the link's state is known, and is `worst` or better.
-  boolean isLinkAtLeast(State worst, long one, long other) {
+  /// Whether the link's state is known, and is `worstAllowed` or better.
+  boolean isLinkNoWorseThan(State worstAllowed, long one, long other) {
     State state = linkState(one, other);
-    return state != State.UNKNOWN && state.compareTo(worst) <= 0;
+    return state != State.UNKNOWN && state.compareTo(worstAllowed) <= 0;
   }
 
   boolean isLinkBroken(long one, long other) {
@@ -53,11 +53,11 @@ public record Connectivity(
     return state == State.BLOCKED || state == State.SILENT;
   }
 
-  /// Returns the voters whose link to the member is in state `worst` or better. A voter reaches
+  /// Returns the voters whose link to the member is in state `worstAllowed` or better. A voter reaches
   /// itself.
-  List<Long> reachableVoters(long member, State worst) {
+  List<Long> reachableVoters(long member, State worstAllowed) {
     List<Long> reached = new ArrayList<>(voters);
-    reached.removeIf(voter -> !isLinkAtLeast(worst, member, voter));
+    reached.removeIf(voter -> !isLinkNoWorseThan(worstAllowed, member, voter));
     return reached;
   }
 
@@ -66,8 +66,8 @@ public record Connectivity(
     return reachableVoters(self, State.UP).size() == voters.size();
   }
 
-  boolean reachesQuorum(long member, State worst) {
-    return isQuorum(reachableVoters(member, worst).size());
+  boolean reachesQuorum(long member, State worstAllowed) {
+    return isQuorum(reachableVoters(member, worstAllowed).size());
   }
 
   boolean isQuorum(long count) {
@@ -102,7 +102,7 @@ public record Connectivity(
     return leader != 0
         && !reportOf(leader).getCommitStalled()
         && (reachesQuorum(leader, State.UP)
-            || (!reports.containsKey(leader) && isLinkAtLeast(State.UP, self, leader)));
+            || (!reports.containsKey(leader) && isLinkNoWorseThan(State.UP, self, leader)));
   }
 
   boolean refusedConnectionsPreventQuorum() {

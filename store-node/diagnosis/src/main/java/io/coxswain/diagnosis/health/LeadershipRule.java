@@ -69,7 +69,7 @@ public final class LeadershipRule {
     return cluster.voters().stream()
             .anyMatch(voter ->
                 cluster.isLinkBroken(cluster.self(), voter)
-                    && cluster.isLinkAtLeast(State.VERIFIED, candidate.id(), voter))
+                    && cluster.isLinkNoWorseThan(State.VERIFIED, candidate.id(), voter))
         && cluster.reachableVoters(candidate.id(), State.VERIFIED).containsAll(reachedByLeader);
   }
 

@@ -113,18 +113,18 @@ public final class Progress {
     return advanced;
   }
 
-  /// Records that the logs do not match at `rejected`, but may match at `hint`. A stale rejection
+  /// Records that the logs do not match at `rejectedIndex`, but may match at `hintIndex`. A stale rejection
   /// is ignored.
-  public void onRejected(long rejected, long hint) {
+  public void onRejected(long rejectedIndex, long hintIndex) {
     switch (state) {
       case REPLICATE -> {
-        if (rejected > match) {
+        if (rejectedIndex > match) {
           becomeProbe();
         }
       }
       case PROBE -> {
-        if (rejected == next - 1) {
-          next = Math.max(Math.min(rejected, hint + 1), match + 1);
+        if (rejectedIndex == next - 1) {
+          next = Math.max(Math.min(rejectedIndex, hintIndex + 1), match + 1);
           probeSent = false;
         }
       }

@@ -64,7 +64,7 @@ final class Administration {
   ///
   /// @param bootId a random ID of this process run
   /// @param peerPort serves part of the admin service on the peer port; this method starts it
-  List<ServerServiceDefinition> services(NodeConfig config, long bootId, PeerAdmin peerPort) {
+  List<ServerServiceDefinition> createServices(NodeConfig config, long bootId, PeerAdmin peerPort) {
     ServerServiceDefinition admin = adminService(config.name(), bootId);
     RequestLimits limits =
         RequestLimits.newBuilder()

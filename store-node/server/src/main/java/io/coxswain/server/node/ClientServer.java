@@ -73,8 +73,9 @@ final class ClientServer {
   /// @throws io.coxswain.server.base.fault.StoreFault if an address cannot be bound
   void openPorts(NodeConfig.Urls urls, Optional<TlsContexts> tls, boolean ownProcessOnly) {
     boolean separateHttpPort = !urls.listenClientHttp().isEmpty();
-    Listening.PortOpener<ClientPort> opening = separateHttpPort ? gateway::openGrpc : gateway::open;
-    Listening.openAll(
+    ListenPorts.PortOpener<ClientPort> opening =
+        separateHttpPort ? gateway::openGrpc : gateway::open;
+    ListenPorts.openAll(
         urls.listenClient(),
         "--listen-client-urls",
         tls,
@@ -84,20 +85,20 @@ final class ClientServer {
                 .addKeyValue("address", port.address())
                 .addKeyValue("security", security)
                 .log("listening for clients"));
-    openHttp(urls.listenClientHttp(), "--listen-client-http-urls", tls, gateway::openHttp);
-    openHttp(urls.listenMetrics(), "--listen-metrics-urls", tls, gateway::openMetrics);
+    openHttpPorts(urls.listenClientHttp(), "--listen-client-http-urls", tls, gateway::openHttp);
+    openHttpPorts(urls.listenMetrics(), "--listen-metrics-urls", tls, gateway::openMetrics);
   }
 
-  private static void openHttp(
+  private static void openHttpPorts(
       List<URI> urls,
       String flag,
       Optional<TlsContexts> tls,
-      Listening.PortOpener<HttpPort> opening) {
-    Listening.openAll(
+      ListenPorts.PortOpener<HttpPort> opener) {
+    ListenPorts.openAll(
         urls,
         flag,
         tls,
-        opening,
+        opener,
         (port, security) ->
             LOG.atInfo()
                 .addKeyValue("address", port.address())

@@ -22,7 +22,7 @@ final class DamageHandling {
     return (lane, failure) -> {
       Optional<StateStore.Damaged> damage = StateStore.Damaged.findIn(failure);
       damage.ifPresent(marker::record);
-      fatal.onFailure(lane, damage.<Throwable>map(StateFaults::damaged).orElse(failure));
+      fatal.onFailure(lane, damage.<Throwable>map(StateFaults::corruptStoreFault).orElse(failure));
     };
   }
 

@@ -5,7 +5,7 @@ import io.coxswain.server.base.platform.DataDirectoryLock;
 import io.coxswain.server.base.platform.FileDisk;
 import io.coxswain.server.base.platform.SystemRandomness;
 import io.coxswain.server.base.world.Disk;
-import io.coxswain.server.cluster.bootstrap.Layouts;
+import io.coxswain.server.cluster.bootstrap.DataDirMounts;
 import io.coxswain.server.cluster.bootstrap.WalDirectory;
 import java.io.Closeable;
 import java.io.IOException;
@@ -26,7 +26,7 @@ record Directories(Disk disk, List<DataDirectoryLock> locks) implements Closeabl
     List<DataDirectoryLock> locks = new ArrayList<>(List.of(DataDirectoryLock.acquire(dataDir)));
     Directories data = new Directories(new FileDisk(dataDir), locks);
     try {
-      Layouts.requireMounted(data.disk);
+      DataDirMounts.requireMounted(data.disk);
       if (walDir.isEmpty()) {
         WalDirectory.requireNoSeparateWal(data.disk);
         return data;
@@ -34,7 +34,8 @@ record Directories(Disk disk, List<DataDirectoryLock> locks) implements Closeabl
       Path log = Path.of(walDir).toAbsolutePath().normalize();
       locks.add(DataDirectoryLock.acquire(log));
       return new Directories(
-          WalDirectory.pair(data.disk, new FileDisk(log), log.toString(), new SystemRandomness()),
+          WalDirectory.pairWithDataDir(
+              data.disk, new FileDisk(log), log.toString(), new SystemRandomness()),
           locks);
     } catch (IOException | RuntimeException refused) {
       data.close();

@@ -118,7 +118,7 @@ final class EtcdStart implements EtcdDirectory.Converter {
       requireSeparateWalDir();
       requireUsableKeyFiles();
       LOG.atInfo()
-          .addKeyValue("path", dataDir.resolve(directory.replace(this)).toString())
+          .addKeyValue("path", dataDir.resolve(directory.convertAndReplace(this)).toString())
           .log("converted etcd's data directory; etcd's files are kept until you delete them");
     }
   }
@@ -197,7 +197,7 @@ final class EtcdStart implements EtcdDirectory.Converter {
     Disk target = walDir.<Disk>map(wal -> new SplitDisk(own, wal)).orElse(own);
     EtcdConversion.Settings settings = conversionSettings();
     try (RocksStateStores stores =
-        new RocksStateStores(path, MemoryBudget.of(settings.memory().rocksBytes()))) {
+        new RocksStateStores(path, MemoryBudget.of(settings.memory().rocksDbBytes()))) {
       var _ =
           withDatabaseFile(
               log,
@@ -241,7 +241,7 @@ final class EtcdStart implements EtcdDirectory.Converter {
 
   /// Runs a task on the database that matches the WAL, and reports invalid data as a [StoreFault].
   private <T> T withDatabaseFile(ReadOnlyLog log, DatabaseTask<T> task) throws IOException {
-    try (Disk.File file = data.open(EtcdConversion.databaseOf(data, log.recoveredLog()))) {
+    try (Disk.File file = data.open(EtcdConversion.databasePath(data, log.recoveredLog()))) {
       return task.run(file);
     } catch (MalformedFile malformed) {
       throw conversionFault("its database is damaged: " + malformed.getMessage(), malformed);
@@ -283,11 +283,11 @@ final class EtcdStart implements EtcdDirectory.Converter {
     }
   }
 
-  private StoreFault conversionFault(String because, Exception cause) {
+  private StoreFault conversionFault(String reason, Exception cause) {
     return new StoreFault(
         FaultCode.DATA_DIR_FOREIGN,
         "etcd's data directory %s cannot be converted".formatted(dataDir),
-        because,
+        reason,
         "Nothing was changed. Start the etcd that last ran in it, stop it with SIGTERM, and try"
             + " again. For data of etcd 3.4, upgrade etcd to 3.5 and start it once with"
             + " --snapshot-count=1. If the other members are converted, remove this one and add a"

@@ -86,7 +86,7 @@ final class LaneFactory {
             () -> state.appliedMetadata().features().level());
   }
 
-  RequestProposer requests() {
+  RequestProposer requestProposer() {
     return requests;
   }
 

@@ -105,16 +105,16 @@ public final class MemberCore {
       Mailboxes lanes,
       NodeConfig config,
       WriteAheadLog.Opened log,
-      CoreDependencies outside)
+      CoreDependencies dependencies)
       throws IOException {
     // Record the state of the recovered log now, before the Raft core takes ownership of its
     // entries.
     RevertGuard.Start logAtStart = RevertGuard.Start.of(log.recovered());
     ForwardingWatchFeed watchers = new ForwardingWatchFeed();
     RecoveredMember recovered =
-        RecoveredMember.recover(environment, lanes, config, log, watchers, outside);
-    LaneFactory factory = new LaneFactory(environment, lanes, config, recovered, outside);
-    Hashes hashes = StateFlusher.asHashes(lanes.flusher());
+        RecoveredMember.recover(environment, lanes, config, log, watchers, dependencies);
+    LaneFactory factory = new LaneFactory(environment, lanes, config, recovered, dependencies);
+    Hashes hashes = StateFlusher.newHasher(lanes.flusher());
     LeaderFeed leaders = new LeaderFeed();
     LeadershipNotifier notifier =
         new LeadershipNotifier(
@@ -135,26 +135,27 @@ public final class MemberCore {
             recovered.pending(),
             lanes.consensus(),
             factory.consensusLoop(
-                readyHandler(environment, lanes, recovered.state(), notifier, leaders, outside)),
+                readyHandler(
+                    environment, lanes, recovered.state(), notifier, leaders, dependencies)),
             factory.clusterMonitor(levels, tuner),
             levels,
             space,
             factory.corruptionChecker(hashes),
             hashes,
             factory.watchLane(pacer),
-            factory.requests(),
+            factory.requestProposer(),
             new LeadershipRequests(lanes.consensus()),
             factory.membershipProposer(),
             factory.leaseForwarding(lessor, leaders),
             lessor,
             leaders,
-            new AppliedLog(recovered.state(), lanes.log(), factory.requests()),
+            new AppliedLog(recovered.state(), lanes.log(), factory.requestProposer()),
             tuner,
             health,
             pacer,
             scheduler);
     watchers.connect(running.watches());
-    outside.peers().updateMembers(recovered.state().appliedMetadata().members());
+    dependencies.peers().updateMembers(recovered.state().appliedMetadata().members());
     lanes.lessor().start(lessor);
     lanes.watch().start(running.watches());
     lanes.log().start(factory.logWriter(log.log(), space));
@@ -167,7 +168,7 @@ public final class MemberCore {
         .applier()
         .start(
             new StallOnDamage<>(factory.applier(notifier), () -> serveLastState(running, lanes)));
-    lanes.pauses().start(outside.meters().pauses());
+    lanes.pauses().start(dependencies.meters().pauses());
     lanes.tuner().start(running.tuner());
     lanes.health().start(health);
     lanes.consensus().start(running.consensus());
@@ -189,14 +190,14 @@ public final class MemberCore {
       AppliedState state,
       LeadershipNotifier notifier,
       LeaderFeed leaders,
-      CoreDependencies outside) {
+      CoreDependencies dependencies) {
     return new ReadyHandler(
         lanes.log(),
         new ApplierDispatcher(lanes.applier(), () -> state.appliedMetadata().index()),
-        outside.peers(),
+        dependencies.peers(),
         notifier,
         new RevertMarker(environment.disk()),
-        new ReadyHandler.ConsensusObservers(outside.meters(), leaders, environment.memory()));
+        new ReadyHandler.ConsensusObservers(dependencies.meters(), leaders, environment.memory()));
   }
 
   /// Returns the timeouts from this member's flags (timing epoch 0). They apply until a leader has

@@ -73,16 +73,16 @@ final class MemberMetrics {
   }
 
   LongConsumer walWriteObserver() {
-    return nanosObserver(WAL_WRITE);
+    return durationRecorder(WAL_WRITE);
   }
 
   TimedStateStores.StateStoreObserver storeObserver() {
     metrics.registerCallback(OPEN_READS, openViews::doubleValue);
     return new TimedStateStores.StateStoreObserver(
-        nanosObserver(BACKEND_COMMIT), nanosObserver(BACKEND_COPY), openViews);
+        durationRecorder(BACKEND_COMMIT), durationRecorder(BACKEND_COPY), openViews);
   }
 
-  private LongConsumer nanosObserver(MetricFamily histogram) {
+  private LongConsumer durationRecorder(MetricFamily histogram) {
     DoubleConsumer seconds = metrics.histogram(histogram);
     return nanos -> seconds.accept(nanos / 1e9);
   }
@@ -102,14 +102,14 @@ final class MemberMetrics {
 
   /// Registers the usage and the limit of each memory area and each heap share.
   ///
-  /// @param rocks supplies RocksDB's memory usage in bytes
-  void bindMemory(Ledger memory, LongSupplier rocks) {
+  /// @param rocksDbBytes supplies RocksDB's memory usage in bytes
+  void bindMemory(Ledger memory, LongSupplier rocksDbBytes) {
     MemoryPlan plan = memory.plan();
     var heap = ManagementFactory.getMemoryMXBean();
     bindMemoryPart("heap", () -> heap.getHeapMemoryUsage().getUsed(), plan.heapBytes());
-    bindMemoryPart("direct", MemberMetrics::directBytes, plan.directBytes());
-    bindMemoryPart("rocksdb", rocks, plan.rocksBytes());
-    metrics.registerCallback(MEMORY_PART_MAX, plan::reserveBytes, "reserve");
+    bindMemoryPart("direct", MemberMetrics::directMemoryBytes, plan.directBytes());
+    bindMemoryPart("rocksdb", rocksDbBytes, plan.rocksDbBytes());
+    metrics.registerCallback(MEMORY_PART_MAX, plan::headroomBytes, "reserve");
     metrics.registerCallback(MEMORY_PART_MAX, plan::limitBytes, "total");
     for (Share share : Share.values()) {
       metrics.registerCallback(MEMORY_TAKEN, () -> memory.used(share), share.label());
@@ -118,14 +118,14 @@ final class MemberMetrics {
     }
   }
 
-  private void bindMemoryPart(String part, LongSupplier taken, long bytesMax) {
-    metrics.registerCallback(MEMORY_PART, taken::getAsLong, part);
+  private void bindMemoryPart(String part, LongSupplier usedBytes, long bytesMax) {
+    metrics.registerCallback(MEMORY_PART, usedBytes::getAsLong, part);
     metrics.registerCallback(MEMORY_PART_MAX, () -> bytesMax, part);
   }
 
   /// Returns the direct memory in use. Netty allocates from the JVM's pool, so Netty's own counter
   /// must not be added.
-  static long directBytes() {
+  static long directMemoryBytes() {
     return ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
         .filter(pool -> pool.getName().equals("direct"))
         .mapToLong(BufferPoolMXBean::getMemoryUsed)
@@ -135,7 +135,7 @@ final class MemberMetrics {
   /// Registers the metrics that read from a running member.
   ///
   /// @param links supplies the measurements of the peer links, by member ID
-  void bind(
+  void bindRunningMember(
       MemberCore.Running core,
       NodeConfig config,
       Meters meters,
@@ -155,19 +155,19 @@ final class MemberMetrics {
     metrics.registerCallback(BUILD_INFO, () -> 1, Version.current());
   }
 
-  /// @param snapshots supplies how many snapshots of this member's state were found damaged
-  void bindDamage(LongSupplier snapshots, BooleanSupplier damaged) {
-    metrics.registerCallback(HealthMetric.DAMAGED_SNAPSHOTS, snapshots::getAsLong);
+  /// @param damagedSnapshots supplies how many snapshots of this member's state were found damaged
+  void bindDamage(LongSupplier damagedSnapshots, BooleanSupplier damaged) {
+    metrics.registerCallback(HealthMetric.DAMAGED_SNAPSHOTS, damagedSnapshots::getAsLong);
     metrics.registerCallback(HealthMetric.STATE_DAMAGED, () -> damaged.getAsBoolean() ? 1 : 0);
   }
 
   private void bindConsensus(MemberCore.Running core) {
     ConsensusLoop consensus = core.consensus();
     metrics.registerCallback(LEADER_CHANGES, consensus::leaderChanges);
-    metrics.registerCallback(HAS_LEADER, () -> oneIf(() -> consensus.view().leader() != 0));
+    metrics.registerCallback(HAS_LEADER, () -> toGaugeValue(() -> consensus.view().leader() != 0));
     metrics.registerCallback(
-        IS_LEADER, () -> oneIf(() -> consensus.view().role() == RoleKind.LEADER));
-    metrics.registerCallback(IS_LEARNER, () -> oneIf(() -> consensus.view().learner()));
+        IS_LEADER, () -> toGaugeValue(() -> consensus.view().role() == RoleKind.LEADER));
+    metrics.registerCallback(IS_LEARNER, () -> toGaugeValue(() -> consensus.view().learner()));
     metrics.registerCallback(PROPOSALS_COMMITTED, () -> consensus.view().commit());
     metrics.registerCallback(PROPOSALS_PENDING, () -> core.pending().requests().size());
     metrics.registerCallback(PROPOSALS_FAILED, () -> core.pending().requests().failureCount());
@@ -198,12 +198,12 @@ final class MemberMetrics {
     metrics.registerCallback(COMPACT_REVISION, state::compactedRevision);
     metrics.registerCallback(KEYS, state::keyCount);
     metrics.registerCallback(RANGES, state::rangeCount);
-    metrics.registerCallback(SNAPSHOT_APPLYING, () -> oneIf(state::isReplacing));
+    metrics.registerCallback(SNAPSHOT_APPLYING, () -> toGaugeValue(state::isReplacing));
     metrics.registerCallback(COMPACTED_KEYS, state.stats().compactedKeys()::sum);
     metrics.registerCallback(PUT_BYTES, state.stats().putBytes()::sum);
     metrics.registerCallback(STATE_ON_DISK, state::bytesOnDisk);
     metrics.registerCallback(DISK_FREE, () -> core.space().freeBytes());
-    metrics.registerCallback(DISK_LOW, () -> oneIf(core.space()::isLow));
+    metrics.registerCallback(DISK_LOW, () -> toGaugeValue(core.space()::isSpaceLow));
     metrics.registerMultiCallback(
         ALARMS,
         () ->
@@ -218,13 +218,16 @@ final class MemberMetrics {
   private void bindFeatures(NodeConfig.Features features) {
     for (FeatureGate gate : FeatureGate.values()) {
       metrics.registerCallback(
-          FEATURES, () -> oneIf(() -> features.isOn(gate)), gate.gateName(), gate.stage().name());
+          FEATURES,
+          () -> toGaugeValue(() -> features.isOn(gate)),
+          gate.gateName(),
+          gate.stage().name());
     }
   }
 
   private void bindWatches(MemberCore.Running core) {
     metrics.registerCallback(WATCHERS, () -> core.watches().counts().watchers());
-    metrics.registerCallback(EVENTS_SENT, core.watches()::sentEvents);
+    metrics.registerCallback(EVENTS_SENT, core.watches()::sentEventCount);
     metrics.registerCallback(WATCH_STREAMS, () -> core.watches().counts().streams());
     metrics.registerCallback(
         SLOW_WATCHERS, () -> core.watches().counts().watchers() - core.watches().counts().synced());
@@ -239,15 +242,15 @@ final class MemberMetrics {
                 .collect(toMap(member -> List.of(local, MemberId.format(member.id())), _ -> 1.0)));
     metrics.registerCallback(
         SITE_MEMBERS,
-        () -> core.state().appliedMetadata().members().countInSiteOf(core.memberId()));
+        () -> core.state().appliedMetadata().members().countMembersInSameSite(core.memberId()));
     metrics.registerMultiCallback(
         ACTIVE_PEERS,
         () -> samplesPerPeer(links, id -> List.of(local, id), link -> link.connected() ? 1 : 0));
-    metrics.registerMultiCallback(DISCONNECTS, () -> this.links.disconnects(local));
+    metrics.registerMultiCallback(DISCONNECTS, () -> this.links.disconnectCounts(local));
     metrics.registerMultiCallback(
         LINK_P99, () -> samplesPerPeer(links, List::of, link -> link.rttP99Nanos() / 1e9));
     metrics.registerMultiCallback(
-        LINK_LOSS, () -> samplesPerPeer(links, List::of, LinkFigures::loss));
+        LINK_LOSS, () -> samplesPerPeer(links, List::of, LinkFigures::packetLossRate));
   }
 
   private static Map<List<String>, Double> samplesPerPeer(
@@ -278,7 +281,7 @@ final class MemberMetrics {
     metrics.registerCallback(metric, () -> nanos.getAsLong() / 1e9);
   }
 
-  private static double oneIf(BooleanSupplier holds) {
-    return holds.getAsBoolean() ? 1 : 0;
+  private static double toGaugeValue(BooleanSupplier condition) {
+    return condition.getAsBoolean() ? 1 : 0;
   }
 }

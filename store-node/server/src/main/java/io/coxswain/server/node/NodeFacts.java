@@ -112,7 +112,7 @@ record NodeFacts(
 
   @Override
   public boolean isDiskSpaceLow() {
-    return space.isLow();
+    return space.isSpaceLow();
   }
 
   @Override

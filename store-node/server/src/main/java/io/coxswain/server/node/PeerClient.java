@@ -15,7 +15,7 @@ import io.coxswain.server.cluster.peer.HealthLinks;
 import io.coxswain.server.cluster.peer.LinkFigures;
 import io.coxswain.server.cluster.peer.MemberNetwork;
 import io.coxswain.server.cluster.state.DamagedSnapshots;
-import io.coxswain.server.cluster.state.LogHolds;
+import io.coxswain.server.cluster.state.LogRetentionHolds;
 import io.coxswain.server.cluster.state.OutgoingSnapshots;
 import io.coxswain.server.cluster.timing.Deadlines;
 import io.coxswain.server.statemachine.contract.Membership.Member;
@@ -39,7 +39,7 @@ public final class PeerClient implements PeerLinks {
   private final MemberList known;
   private final Clock clock;
   private final OutgoingSnapshots snapshots;
-  private final LogHolds holds;
+  private final LogRetentionHolds holds;
   private final PeerCalls calls;
   private final Mailbox<ConsensusEvent> consensus;
 
@@ -60,7 +60,7 @@ public final class PeerClient implements PeerLinks {
     this.known = known;
     this.clock = clock;
     this.consensus = lanes.consensus();
-    this.holds = new LogHolds(clock, deadlines);
+    this.holds = new LogRetentionHolds(clock, deadlines);
     this.snapshots =
         new OutgoingSnapshots(
             memberId,
@@ -130,7 +130,7 @@ public final class PeerClient implements PeerLinks {
 
   @Override
   public void setSettling(boolean settling) {
-    transport.setSettling(settling);
+    transport.setStartingOrCatchingUp(settling);
   }
 
   /// The link measurements, for the admin service.
@@ -151,7 +151,7 @@ public final class PeerClient implements PeerLinks {
         .setRttP50Nanos(figures.rttP50Nanos())
         .setRttP99Nanos(figures.rttP99Nanos())
         .setRttP999Nanos(figures.rttP999Nanos())
-        .setLoss(figures.loss())
+        .setLoss(figures.packetLossRate())
         .setReconnects(figures.reconnects())
         .build();
   }

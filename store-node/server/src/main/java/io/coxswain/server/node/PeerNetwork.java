@@ -68,7 +68,7 @@ final class PeerNetwork {
     return deadlines;
   }
 
-  PeerAdmin admin() {
+  PeerAdmin peerAdmin() {
     return admin;
   }
 
@@ -137,7 +137,7 @@ final class PeerNetwork {
   PeerTransport listen(Bootstrap.Plan plan, PeerRequests handler) {
     PeerTransport transport = new PeerTransport(identity(plan), settings(), world, handler);
     process.resources().onClose(transport::terminate);
-    Listening.openAll(
+    ListenPorts.openAll(
         config.urls().listenPeer(),
         "--listen-peer-urls",
         world.tls(),

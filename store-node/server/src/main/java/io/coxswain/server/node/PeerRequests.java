@@ -52,7 +52,7 @@ public final class PeerRequests implements PeerHandler {
   /// Starts serving forwarded requests, so that members which start together can compare their data
   /// hashes. Raft messages, including votes, are still dropped, so this member cannot become the
   /// leader yet.
-  void startServingForwarded(MemberCore.Running core) {
+  void startServingForwardedRequests(MemberCore.Running core) {
     forwarded =
         new ForwardHandler(
             core.consensus()::isLeader,
@@ -72,7 +72,7 @@ public final class PeerRequests implements PeerHandler {
 
   /// Starts accepting all peer traffic, including Raft messages.
   public void startServing(MemberCore.Running core) {
-    startServingForwarded(core);
+    startServingForwardedRequests(core);
     bootstrap.attachRaftState(
         () -> core.consensus().view().term(),
         core.state()::appliedMetadata,
@@ -123,7 +123,7 @@ public final class PeerRequests implements PeerHandler {
   }
 
   @Override
-  public CompletableFuture<ForwardReply> onForward(ForwardRequest request) {
+  public CompletableFuture<ForwardReply> onForwardedRequest(ForwardRequest request) {
     ForwardHandler handler = forwarded;
     if (handler != null && !(request.hasFeatureInspection() && damaged.getAsBoolean())) {
       return handler.handle(request);
@@ -137,7 +137,7 @@ public final class PeerRequests implements PeerHandler {
 
   @Override
   public CompletableFuture<RecallReply> onMemberRecordQuery(RecallRequest request) {
-    return bootstrap.handleRecall(request);
+    return bootstrap.handleMemberRecordQuery(request);
   }
 
   @Override

@@ -59,21 +59,22 @@ record ProcessWorld(
   private static final MemoryPlan SCRATCH_MEMORY = MemoryPlan.of(32L << 20, 8L << 20, 8L << 20);
   private static final long SCRATCH_ROCKS_BYTES = 12L << 20;
 
-  /// @param fatal handles failures that must stop the process
-  static ProcessWorld open(Path dataDir, String walDir, ThreadLanes.UncaughtFailure fatal)
+  /// @param onFatalError handles failures that must stop the process
+  static ProcessWorld open(Path dataDir, String walDir, ThreadLanes.UncaughtFailure onFatalError)
       throws IOException {
-    return open(dataDir, walDir, fatal, false, new Resources());
+    return open(dataDir, walDir, onFatalError, false, new Resources());
   }
 
   static ProcessWorld openScratch(
-      Path dataDir, ThreadLanes.UncaughtFailure fatal, Resources resources) throws IOException {
-    return open(dataDir, "", fatal, true, resources);
+      Path dataDir, ThreadLanes.UncaughtFailure onFatalError, Resources resources)
+      throws IOException {
+    return open(dataDir, "", onFatalError, true, resources);
   }
 
   private static ProcessWorld open(
       Path dataDir,
       String walDir,
-      ThreadLanes.UncaughtFailure fatal,
+      ThreadLanes.UncaughtFailure onFatalError,
       boolean scratch,
       Resources resources)
       throws IOException {
@@ -85,7 +86,7 @@ record ProcessWorld(
     Ledger memory = new Ledger(scratch ? SCRATCH_MEMORY : memoryPlan());
     RocksStateStores stores =
         new RocksStateStores(
-            dataDir, MemoryBudget.of(scratch ? SCRATCH_ROCKS_BYTES : memory.plan().rocksBytes()));
+            dataDir, MemoryBudget.of(scratch ? SCRATCH_ROCKS_BYTES : memory.plan().rocksDbBytes()));
     resources.onClose(stores);
     Disk disk = new TimedLogDisk(directories.disk(), clock, memberMetrics.walWriteObserver());
     memberMetrics.bindMemory(memory, stores::memoryBytes);
@@ -101,7 +102,7 @@ record ProcessWorld(
         directories,
         new FileDisk(dataDir),
         stores,
-        new ThreadLanes(clock, fatal, NettyLoops::tryRunAfterReads),
+        new ThreadLanes(clock, onFatalError, NettyLoops::tryRunAfterReads),
         metrics,
         memberMetrics,
         Meters.of(clock, new SystemFiles()),
@@ -134,18 +135,18 @@ record ProcessWorld(
   /// The TLS contexts of the client ports, or empty if none of them uses TLS.
   Optional<TlsContexts> clientTls(NodeConfig config) throws IOException {
     return config.urls().hasClientTls()
-        ? tls(TlsSide.CLIENTS, config.tls().clients(), plaintextClients)
+        ? createTlsContexts(TlsSide.CLIENTS, config.tls().clients(), plaintextClients)
         : Optional.empty();
   }
 
   /// The TLS contexts of incoming and outgoing peer connections, or empty if no certificate is
   /// configured.
   Optional<TlsContexts> peerTls(TlsSettings settings) throws IOException {
-    return tls(TlsSide.PEERS, settings, new PlaintextCallers(environment.clock()));
+    return createTlsContexts(TlsSide.PEERS, settings, new PlaintextCallers(environment.clock()));
   }
 
-  private Optional<TlsContexts> tls(TlsSide side, TlsSettings settings, PlaintextCallers plaintext)
-      throws IOException {
+  private Optional<TlsContexts> createTlsContexts(
+      TlsSide side, TlsSettings settings, PlaintextCallers plaintext) throws IOException {
     if (settings.selfSigned().isPresent()) {
       new SelfSignedFiles(dataDisk, environment.clock())
           .createIfMissing(settings.own().orElseThrow(), settings.selfSigned().get());

@@ -74,7 +74,7 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
   }
 
   @Override
-  public void readPeers() {
+  public void readPeerSockets() {
     peers.drainIncoming();
   }
 
@@ -108,7 +108,7 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
   }
 
   @Override
-  public void onLogMemory(long bytes) {
+  public void onLogMemoryUsage(long bytes) {
     observers.memory().setUsed(Share.LOG_TAIL, bytes);
   }
 

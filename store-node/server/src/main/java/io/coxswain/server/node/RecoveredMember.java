@@ -16,8 +16,8 @@ import io.coxswain.server.cluster.state.LargeEntryMarker;
 import io.coxswain.server.cluster.state.StateDirectory;
 import io.coxswain.server.limits.tenant.TenantMeters;
 import io.coxswain.server.statemachine.apply.AppliedMetadata;
-import io.coxswain.server.statemachine.apply.Callers;
 import io.coxswain.server.statemachine.apply.ReplicatedState;
+import io.coxswain.server.statemachine.apply.WaitingClients;
 import io.coxswain.server.statemachine.lease.LeaseStore;
 import io.coxswain.server.statemachine.lease.Lessor;
 import io.coxswain.server.statemachine.watch.WatchFeed;
@@ -77,11 +77,11 @@ record RecoveredMember(
                 leases,
                 watchers,
                 outside.work(),
-                new Callers(pending, environment.memory().plan().responseBytes()),
+                new WaitingClients(pending, environment.memory().plan().responseBytes()),
                 new TenantMeters(),
                 largeEntry),
             MemberCore.configuredTiming(config.timing()));
-    StartupChecks.requireStateReachesWal(state.appliedMetadata(), log.snapshot());
+    StartupChecks.requireNoGapBeforeWal(state.appliedMetadata(), log.snapshot());
     largeEntry.retryMarkedEntry(state, from -> wal.log().read(from, RETRY_READ_BYTES));
     StartupChecks.requireNotRemoved(state.appliedMetadata(), memberId);
     return new RecoveredMember(
@@ -97,12 +97,12 @@ record RecoveredMember(
   private static AppliedState openState(
       Environment environment,
       LogSnapshot safe,
-      ReplicatedState.StateMachineDependencies neighbours,
+      ReplicatedState.StateMachineDependencies dependencies,
       Timing configured)
       throws IOException {
     String directory = new StateDirectory(environment.disk()).recoverCurrent(safe.index());
     return new AppliedState(
-        environment.stores(), directory, neighbours, configured, environment.memory().plan());
+        environment.stores(), directory, dependencies, configured, environment.memory().plan());
   }
 
   private static RaftNode createRaftNode(

@@ -10,9 +10,9 @@ import io.coxswain.server.base.platform.DataDirectoryLock;
 import io.coxswain.server.base.platform.FileDisk;
 import io.coxswain.server.base.platform.SystemRandomness;
 import io.coxswain.server.base.world.Disk;
-import io.coxswain.server.base.world.Milestones;
+import io.coxswain.server.base.world.ProgressMilestones;
 import io.coxswain.server.cluster.backup.SnapshotImport;
-import io.coxswain.server.cluster.bootstrap.Layouts;
+import io.coxswain.server.cluster.bootstrap.DataDirMounts;
 import io.coxswain.server.cluster.bootstrap.Restore;
 import io.coxswain.server.cluster.bootstrap.StagedRestore;
 import io.coxswain.server.cluster.bootstrap.WalOwner;
@@ -45,7 +45,7 @@ public final class RestoreCommand {
     Path dataDir = staged ? root.resolve(DataLayout.STAGED, config.stage()) : root;
     try (Disk.File source = FileDisk.openReadOnly(Path.of(config.file()))) {
       return staged
-          ? describeStaged(stage(source, root, dataDir, config))
+          ? describeStaged(stageRestore(source, root, dataDir, config))
           : describe(restoreInto(source, root, config), root);
     } catch (MalformedFile malformed) {
       throw restoreFault(
@@ -85,16 +85,16 @@ public final class RestoreCommand {
 
   /// Returns a check that throws when a staged restore leaves the existing member too little disk
   /// space. It does nothing if the restore is not staged or there is no such member.
-  static Runnable spaceCheck(RestoreConfig config) throws IOException {
+  static Runnable createSpaceCheck(RestoreConfig config) throws IOException {
     Disk disk = new FileDisk(Path.of(config.member().dataDir()));
     return !config.stage().isEmpty() && disk.exists(DataLayout.MEMBER)
-        ? StagingSpace.spaceCheck(disk)
+        ? StagingSpace.createSpaceCheck(disk)
         : () -> {};
   }
 
   /// Swaps in the restore that `--take-staged` names, if there is one. The lock keeps another
   /// restore from deleting it during the swap.
-  static void activateStaged(Disk disk, Path dataDir, NodeConfig config) throws IOException {
+  static void activateStagedRestore(Disk disk, Path dataDir, NodeConfig config) throws IOException {
     String name = config.bootstrap().stagedRestore();
     if (!name.isEmpty() && disk.exists(DataLayout.STAGED + "/" + name + "/" + DataLayout.MEMBER)) {
       if (!config.walDir().isEmpty()) {
@@ -120,12 +120,13 @@ public final class RestoreCommand {
     }
   }
 
-  private static Restore.Restored stage(
+  private static Restore.Restored stageRestore(
       Disk.File source, Path root, Path dataDir, RestoreConfig config) throws IOException {
     try (Cancellation cancellation = Cancellation.installShutdownHook();
         Directories directories = Directories.openForStaging(root)) {
       Disk disk = directories.disk();
-      Layouts.requireSwappable(disk, FaultCode.RESTORE_REFUSED, "The snapshot cannot be staged");
+      DataDirMounts.requireSwappable(
+          disk, FaultCode.RESTORE_REFUSED, "The snapshot cannot be staged");
       StagedRestore.prepare(disk, config.stage());
       Restore.Restored restored;
       try {
@@ -160,7 +161,7 @@ public final class RestoreCommand {
     NodeConfig member = config.member();
     MemoryPlan memory = ProcessWorld.memoryPlan();
     try (RocksStateStores stores =
-        new RocksStateStores(dataDir, MemoryBudget.of(memory.rocksBytes()))) {
+        new RocksStateStores(dataDir, MemoryBudget.of(memory.rocksDbBytes()))) {
       Restore.Restored restored =
           new Restore(disk, stores, memory, MemberCore.configuredTiming(member.timing()))
               .run(Restore.Request.of(withProgress(source), config));
@@ -173,11 +174,11 @@ public final class RestoreCommand {
   /// a restore reads it once for the checksum and once for the content.
   private static Disk.File withProgress(Disk.File source) throws IOException {
     long total = 2 * source.size();
-    Milestones progress = Milestones.ofBytes();
+    ProgressMilestones progress = ProgressMilestones.ofBytes();
     return new ObservedFile(
         source,
         bytes -> {
-          if (progress.advance(bytes)) {
+          if (progress.addWork(bytes)) {
             LOG.atInfo()
                 .addKeyValue("percent", Math.min(99, 100 * progress.workDone() / total))
                 .log("still restoring the snapshot");
@@ -223,8 +224,8 @@ public final class RestoreCommand {
                 .formatted(String.join(", ", restored.locked())));
   }
 
-  private static StoreFault restoreFault(RestoreConfig config, String because, String remedy) {
+  private static StoreFault restoreFault(RestoreConfig config, String reason, String remedy) {
     return new StoreFault(
-        FaultCode.RESTORE_REFUSED, config.file() + " cannot be restored", because, remedy);
+        FaultCode.RESTORE_REFUSED, config.file() + " cannot be restored", reason, remedy);
   }
 }

@@ -23,7 +23,7 @@ record SpaceReport(DiskSpaceMonitor monitor, AppliedState state, Ledger memory)
             .setUsedBytes(state.dbSizeBytes())
             .setDiskBytes(monitor.diskBytes())
             .setDiskFreeBytes(monitor.freeBytes())
-            .setDiskIsLow(monitor.isLow())
+            .setDiskIsLow(monitor.isSpaceLow())
             .addAllAlarms(state.alarms())
             .setKeysBytes(memory.used(Share.KEY_INDEX))
             .setKeysBytesMax(memory.bytesMax(Share.KEY_INDEX));

@@ -38,7 +38,7 @@ final class StagingSpace implements ObservedFile.Observer {
 
   /// Returns a check that throws `RESTORE_REFUSED` once `disk` is low on space. A restore's working
   /// files are in another directory, but may fill the same file system that the member uses.
-  static Runnable spaceCheck(Disk disk) throws IOException {
+  static Runnable createSpaceCheck(Disk disk) throws IOException {
     StagingSpace space = new StagingSpace(disk, "The backup");
     return () -> {
       try {

@@ -104,32 +104,36 @@ public final class StoreNode {
 
   /// Starts a member, which serves requests as soon as there is a leader.
   ///
-  /// @param fatal handles failures that must stop the process; called on any thread
-  /// @param removed called when the cluster has removed this member, on any thread and possibly
+  /// @param onFatalError handles failures that must stop the process; called on any thread
+  /// @param onRemoved called when the cluster has removed this member, on any thread and possibly
   ///     more than once
   /// @throws io.coxswain.server.base.fault.StoreFault if the member cannot start
   public static StoreNode start(
-      NodeConfig config, ThreadLanes.UncaughtFailure fatal, Runnable removed)
+      NodeConfig config, ThreadLanes.UncaughtFailure onFatalError, Runnable onRemoved)
       throws InterruptedException {
     Path dataDir = Path.of(config.dataDir()).toAbsolutePath();
     ThreadLanes.UncaughtFailure inLane =
-        DamageHandling.withDamageRecording(new DamageMarker(new FileDisk(dataDir)), fatal);
+        DamageHandling.withDamageRecording(new DamageMarker(new FileDisk(dataDir)), onFatalError);
     try {
       EtcdStart.convertIfNeeded(dataDir, config);
       return start(
-          ProcessWorld.open(dataDir, config.walDir(), inLane), dataDir, config, fatal, removed);
+          ProcessWorld.open(dataDir, config.walDir(), inLane),
+          dataDir,
+          config,
+          onFatalError,
+          onRemoved);
     } catch (IOException failure) {
       throw StartupChecks.dataDirFault(dataDir, failure);
     }
   }
 
   /// Starts a member of the warm-up; see [ScratchCluster.Starter].
-  static Future<?> startScratch(
-      List<String> flags, boolean preregistered, Resources resources, Consumer<Throwable> failed)
+  static Future<?> startScratchMember(
+      List<String> flags, boolean preregistered, Resources resources, Consumer<Throwable> onFailure)
       throws IOException, InterruptedException {
     NodeConfig config = NodeConfig.read(flags, Map.of(), new CoxswainStore.ThisMachine());
     Path dataDir = Path.of(config.dataDir());
-    ThreadLanes.UncaughtFailure fatal = (_, failure) -> failed.accept(failure);
+    ThreadLanes.UncaughtFailure fatal = (_, failure) -> onFailure.accept(failure);
     ProcessWorld world = ProcessWorld.openScratch(dataDir, fatal, resources);
     try {
       if (preregistered) {
@@ -153,17 +157,18 @@ public final class StoreNode {
       ProcessWorld world,
       Path dataDir,
       NodeConfig given,
-      ThreadLanes.UncaughtFailure fatal,
-      Runnable removed)
+      ThreadLanes.UncaughtFailure onFatalError,
+      Runnable onRemoved)
       throws IOException, InterruptedException {
     // Register the storage before the ports, so that the ports are closed first.
     Resources storage = world.resources().add(new Resources());
-    PeerNetwork network = new PeerNetwork(given, world, world.peerTls(given.tls().peers()), fatal);
+    PeerNetwork network =
+        new PeerNetwork(given, world, world.peerTls(given.tls().peers()), onFatalError);
     Environment environment = world.environment();
-    RestoreCommand.activateStaged(environment.disk(), dataDir, given);
+    RestoreCommand.activateStagedRestore(environment.disk(), dataDir, given);
     var _ = new FormatFile(environment.disk()).read();
     WalOwner owner = new WalOwner(environment.disk());
-    owner.check();
+    owner.requireOwnWal();
     new DamageMarker(environment.disk())
         .clearIfStoreIsIntact(world.stores()::verifyAndRecordDamage);
     NodeConfig config = discoverIfNeeded(given, environment.disk());
@@ -178,7 +183,7 @@ public final class StoreNode {
             .plan(network::findCluster);
     PeerRequests peerRequests =
         network.createRequestHandler(
-            plan, world.stores()::verify, removed, lost -> fatal.onFailure("peers", lost));
+            plan, world.stores()::verify, onRemoved, lost -> onFatalError.onFailure("peers", lost));
     PeerTransport transport = network.listen(plan, peerRequests);
     plan = new RemotePeers(transport).awaitAdmission(plan);
 
@@ -202,7 +207,7 @@ public final class StoreNode {
             environment.clock(),
             damage,
             mailboxes);
-    WriteAheadLog.Opened log = plan.open();
+    WriteAheadLog.Opened log = plan.openWal();
     storage.onClose(log.log());
     owner.writeOwnerFiles(environment.randomness());
     SetOnce<ClientServer> clients = new SetOnce<>("the client side");
@@ -212,15 +217,15 @@ public final class StoreNode {
             mailboxes,
             config,
             log,
-            coreDependencies(world, config, peers, clients, removed));
+            coreDependencies(world, config, peers, clients, onRemoved));
     storage.onClose(core.state());
     joinCluster(core, config, peerRequests, peers.deadlines());
     DamageHandling.startMonitor(world, core, peers);
-    world.memberMetrics().bind(core, config, world.meters(), peers::linkStats);
+    world.memberMetrics().bindRunningMember(core, config, world.meters(), peers::linkStats);
     NettyLoops loops =
         new NettyLoops(Runtime.getRuntime().availableProcessors(), "client", core.pacer());
     world.resources().onClose(loops);
-    clients.set(clientServer(world, config, core, peers, network.admin(), loops));
+    clients.set(createClientServer(world, config, core, peers, network.peerAdmin(), loops));
     world.resources().onClose(() -> clients.get().close(Duration.ZERO));
     clients.get().openPorts(config.urls(), world.clientTls(config), world.scratch());
     return new StoreNode(world, loops, core, clients.get(), peers);
@@ -268,14 +273,14 @@ public final class StoreNode {
       MemberCore.Running core, NodeConfig config, PeerRequests peerRequests, Deadlines deadlines)
       throws InterruptedException {
     if (config.features().checks().initial()) {
-      peerRequests.startServingForwarded(core);
+      peerRequests.startServingForwardedRequests(core);
       InitialCorruptionCheck.requireMatchingHashes(
-          core.memberId(), core.corruption().compare(0), deadlines.requestTimeout());
+          core.memberId(), core.corruption().compareHashes(0), deadlines.requestTimeout());
     }
     peerRequests.startServing(core);
   }
 
-  private static ClientServer clientServer(
+  private static ClientServer createClientServer(
       ProcessWorld world,
       NodeConfig config,
       MemberCore.Running core,
@@ -285,16 +290,17 @@ public final class StoreNode {
       throws IOException {
     Environment environment = world.environment();
     Ledger memory = environment.memory();
-    memory.measureWith(Share.KEY_INDEX, core.state()::indexBytes);
-    memory.measureWith(Share.CACHES, () -> core.state().cachedBytes() + core.watches().ringBytes());
+    memory.setUsageSupplier(Share.KEY_INDEX, core.state()::indexBytes);
+    memory.setUsageSupplier(
+        Share.CACHES, () -> core.state().cachedBytes() + core.watches().ringBytes());
     Mailbox<Runnable> hashing = world.lanes().open("passwords", HASHING, _ -> Runnable::run);
     return new ClientServer(
         config,
-        backend(
+        createApiBackend(
             core,
             startExportLane(world, config, core),
             memory,
-            authentication(config.auth(), environment.clock(), hashing, core.pacer())),
+            createAuthentication(config.auth(), environment.clock(), hashing, core.pacer())),
         new Administration(
                 core,
                 world.meters(),
@@ -302,7 +308,7 @@ public final class StoreNode {
                 environment.clock(),
                 peers::links,
                 world.plaintextClients())
-            .services(config, world.bootId(), peerAdmin),
+            .createServices(config, world.bootId(), peerAdmin),
         loops,
         environment.clock(),
         environment.randomness(),
@@ -323,7 +329,7 @@ public final class StoreNode {
     return lane;
   }
 
-  private static Authentication authentication(
+  private static Authentication createAuthentication(
       NodeConfig.Auth config, Clock clock, Mailbox<Runnable> hashing, Pacer pacer) {
     Randomness secret = new SecretRandomness();
     return new Authentication(
@@ -338,7 +344,7 @@ public final class StoreNode {
         config.byCertificate());
   }
 
-  static ApiBackend backend(
+  static ApiBackend createApiBackend(
       MemberCore.Running core, Exports exports, Ledger memory, Authentication authentication) {
     return new ApiBackend(
         new NodeFacts(
@@ -383,7 +389,7 @@ public final class StoreNode {
     return WarmUp.of(
         config,
         new SystemLoad(new SystemFiles(), requests, Jvm::cpuNanos, memory()),
-        StoreNode::startScratch,
+        StoreNode::startScratchMember,
         world.meters().warmingUp());
   }
 
@@ -406,7 +412,7 @@ public final class StoreNode {
 
   /// Adds the process metrics to `/metrics`. It takes tens of milliseconds.
   public void bindProcessMetrics() {
-    world.metrics().bindProcess();
+    world.metrics().registerProcessMetrics();
   }
 
   /// Transfers leadership, drains in-flight calls and stops. Returns within 1.5 s plus six round

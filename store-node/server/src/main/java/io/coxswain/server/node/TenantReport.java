@@ -28,11 +28,12 @@ record TenantReport(AppliedState state) {
     TenantMeters meters = state.tenantMeters();
     return TenantStatus.newBuilder()
         .setTenant(tenant)
-        .setBytes(meters.usage(tenant, TenantResource.BYTES, usage.bytes()))
-        .setKeys(meters.usage(tenant, TenantResource.KEYS, usage.keys()))
-        .setLeases(meters.usage(tenant, TenantResource.LEASES, state.leaseCount(tenant)))
-        .setWatchers(meters.usage(tenant, TenantResource.WATCHERS, meters.watchersOf(tenant)))
-        .setKeyMemory(meters.usage(tenant, TenantResource.KEY_MEMORY, usage.keyMemory()))
+        .setBytes(meters.usageReport(tenant, TenantResource.BYTES, usage.bytes()))
+        .setKeys(meters.usageReport(tenant, TenantResource.KEYS, usage.keys()))
+        .setLeases(meters.usageReport(tenant, TenantResource.LEASES, state.leaseCount(tenant)))
+        .setWatchers(
+            meters.usageReport(tenant, TenantResource.WATCHERS, meters.watcherCountOf(tenant)))
+        .setKeyMemory(meters.usageReport(tenant, TenantResource.KEY_MEMORY, usage.keyMemory()))
         .setHistoryBytes(usage.historyBytes())
         .setCounting(usage.counting())
         .build();

@@ -41,7 +41,7 @@ public final class ToolSupport {
 
   /// The output of `--version`.
   public static String version() {
-    return Version.text(ApiVersion.SERVER);
+    return Version.formatVersionOutput(ApiVersion.SERVER);
   }
 
   /// The newest data format that this build reads.
@@ -68,7 +68,7 @@ public final class ToolSupport {
   /// Returns a check that throws when the restore staged by these arguments leaves the existing
   /// member too little disk space.
   public static Runnable stagingSpaceCheck(List<String> arguments) throws IOException {
-    return RestoreCommand.spaceCheck(restoreConfig(arguments));
+    return RestoreCommand.createSpaceCheck(restoreConfig(arguments));
   }
 
   private static RestoreConfig restoreConfig(List<String> arguments) {
@@ -88,10 +88,10 @@ public final class ToolSupport {
       OutputStream file)
       throws IOException {
     DataDirectoryCopy.copy(dataDir, walDir, copy);
-    new WalOwner(new FileDisk(copy)).check();
+    new WalOwner(new FileDisk(copy)).requireOwnWal();
     MemoryPlan memory = ProcessWorld.memoryPlan();
     try (RocksStateStores stores =
-        new RocksStateStores(copy, MemoryBudget.of(memory.rocksBytes()))) {
+        new RocksStateStores(copy, MemoryBudget.of(memory.rocksDbBytes()))) {
       return DataDirectoryExport.run(
           new FileDisk(copy), stores, memory, new DataDirectoryExport.End(beforeIndex, term), file);
     }
@@ -104,7 +104,7 @@ public final class ToolSupport {
     Closer resources = Closer.create();
     try (Disk.File source = FileDisk.openReadOnly(file)) {
       RocksStateStores stores =
-          new RocksStateStores(directory, MemoryBudget.of(memory.rocksBytes()));
+          new RocksStateStores(directory, MemoryBudget.of(memory.rocksDbBytes()));
       resources.<Closeable>register(stores::close);
       StateStore store = stores.open("state");
       resources.<Closeable>register(store::close);

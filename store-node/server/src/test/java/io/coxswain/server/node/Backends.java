@@ -14,23 +14,23 @@ public final class Backends {
 
   /// The backend of a member that exports no snapshot files.
   public static ApiBackend of(MemberCore.Running member, Authentication authentication) {
-    return StoreNode.backend(
+    return StoreNode.createApiBackend(
         member, new NoExports(), new Ledger(MemoryPlan.DEFAULT), authentication);
   }
 
   public static ApiBackend of(
       MemberCore.Running member, Exports exports, Ledger memory, Authentication authentication) {
-    return StoreNode.backend(member, exports, memory, authentication);
+    return StoreNode.createApiBackend(member, exports, memory, authentication);
   }
 
   private static final class NoExports implements Exports {
     @Override
-    public void snapshot(Receiver<SnapshotResponse> receiver) {
+    public void sendSnapshot(Receiver<SnapshotResponse> receiver) {
       throw new UnsupportedOperationException("a simulated member exports nothing");
     }
 
     @Override
-    public void hash(Receiver<HashResponse> receiver) {
+    public void sendHash(Receiver<HashResponse> receiver) {
       throw new UnsupportedOperationException("a simulated member exports nothing");
     }
 

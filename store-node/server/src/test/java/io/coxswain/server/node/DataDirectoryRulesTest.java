@@ -38,8 +38,8 @@ import io.coxswain.server.sim.ModelStateStore;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedDisk;
 import io.coxswain.server.statemachine.apply.AppliedMetadata;
-import io.coxswain.server.statemachine.apply.Callers;
 import io.coxswain.server.statemachine.apply.ReplicatedState;
+import io.coxswain.server.statemachine.apply.WaitingClients;
 import io.coxswain.server.statemachine.apply.WorkObserver;
 import io.coxswain.server.statemachine.contract.Membership;
 import io.coxswain.server.statemachine.lease.LeaseStore;
@@ -101,11 +101,11 @@ class DataDirectoryRulesTest {
             ClusterLevel.INITIAL);
 
     assertThatThrownBy(() ->
-            StartupChecks.requireStateReachesWal(
+            StartupChecks.requireNoGapBeforeWal(
                 empty, new LogSnapshot(INSTALLED, 2, List.of(1L), List.of())))
         .isInstanceOf(StoreFault.class)
         .hasMessageContaining("DATA_MISSING");
-    StartupChecks.requireStateReachesWal(empty, LogSnapshot.INITIAL);
+    StartupChecks.requireNoGapBeforeWal(empty, LogSnapshot.INITIAL);
   }
 
   @Test
@@ -315,7 +315,10 @@ class DataDirectoryRulesTest {
         stores,
         new StateDirectory(disk).recoverCurrent(0),
         new ReplicatedState.StateMachineDependencies(
-            new LeaseStore(() -> {}, MemoryPlan.DEFAULT), nobody, WorkObserver.NONE, Callers.ALL),
+            new LeaseStore(() -> {}, MemoryPlan.DEFAULT),
+            nobody,
+            WorkObserver.NONE,
+            WaitingClients.ALL),
         MemberCore.configuredTiming(config.timing()),
         MemoryPlan.DEFAULT);
   }

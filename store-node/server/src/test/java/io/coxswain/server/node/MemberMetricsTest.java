@@ -12,8 +12,8 @@ class MemberMetricsTest {
   void aBufferOfNettyCountsOnceAsDirectMemory() {
     int bytes = 128 << 20;
     ByteBuf buffer = Unpooled.directBuffer(bytes);
-    long with = MemberMetrics.directBytes();
+    long with = MemberMetrics.directMemoryBytes();
     buffer.release();
-    assertThat(with - MemberMetrics.directBytes()).isBetween(bytes / 2L, bytes * 3L / 2);
+    assertThat(with - MemberMetrics.directMemoryBytes()).isBetween(bytes / 2L, bytes * 3L / 2);
   }
 }

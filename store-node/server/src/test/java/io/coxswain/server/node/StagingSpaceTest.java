@@ -45,7 +45,7 @@ class StagingSpaceTest {
   @Test
   void noticesWorkingFilesThatFillTheSameFileSystem() throws IOException {
     freeMib = 20;
-    Runnable check = StagingSpace.spaceCheck(disk);
+    Runnable check = StagingSpace.createSpaceCheck(disk);
     check.run();
     freeMib = 19;
     assertThatThrownBy(check::run)

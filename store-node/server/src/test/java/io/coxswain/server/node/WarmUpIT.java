@@ -43,7 +43,7 @@ class WarmUpIT {
     List<WeakReference<?>> members = new CopyOnWriteArrayList<>();
     List<Integer> bytesToOthers = new CopyOnWriteArrayList<>();
     run((flags, preregistered, resources, failed) -> {
-      Future<?> ready = StoreNode.startScratch(flags, preregistered, resources, failed);
+      Future<?> ready = StoreNode.startScratchMember(flags, preregistered, resources, failed);
       members.add(new WeakReference<>(ready));
       assertThat(running).isTrue();
       for (String flag : flags) {
@@ -75,7 +75,7 @@ class WarmUpIT {
   @Test
   void aFailedScratchMemberEndsOnlyTheWarmUp() throws Exception {
     run((flags, preregistered, resources, failed) -> {
-      Future<?> ready = StoreNode.startScratch(flags, preregistered, resources, failed);
+      Future<?> ready = StoreNode.startScratchMember(flags, preregistered, resources, failed);
       failed.accept(new IOException("no space left"));
       return ready;
     });

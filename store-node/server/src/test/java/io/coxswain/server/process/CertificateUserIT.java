@@ -193,12 +193,13 @@ class CertificateUserIT {
     KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
     store.load(null, null);
     store.setCertificateEntry(
-        "ca", pem.certificates(directory.resolve("ca.crt").toString()).getFirst());
+        "ca", pem.readCertificates(directory.resolve("ca.crt").toString()).getFirst());
     store.setKeyEntry(
         "root",
-        pem.key(directory.resolve(name + ".key").toString()),
+        pem.readPrivateKey(directory.resolve(name + ".key").toString()),
         new char[0],
-        pem.certificates(directory.resolve(name + ".crt").toString()).toArray(new Certificate[0]));
+        pem.readCertificates(directory.resolve(name + ".crt").toString())
+            .toArray(new Certificate[0]));
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(store, new char[0]);
     TrustManagerFactory trust =

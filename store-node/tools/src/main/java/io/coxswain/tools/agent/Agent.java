@@ -44,7 +44,7 @@ public final class Agent {
   ///
   /// @param clusterId the cluster ID in hex
   public record Parts(
-      Source source,
+      BackupSource source,
       Archives archives,
       String clusterId,
       Replica.Loader replicas,
@@ -85,7 +85,7 @@ public final class Agent {
   /// old writer's last segment is stored, so two writers are never active at once.
   private Duration stepSnapshots() throws IOException {
     ArchiveWriter current = getOrCreateWriter();
-    if (current.guard.hasRefused() && current.shipper.isDrained()) {
+    if (current.guard.hasRefusedArchive() && current.shipper.isUploadQueueEmpty()) {
       current.discardPendingSnapshot();
       writer = null;
     }

@@ -25,7 +25,7 @@ final class ArchiveChooser {
 
   /// The archives found to hold another history, by number. The result is cached because the
   /// members eventually discard the entries that proved the difference.
-  private final Map<Integer, OtherHistory> otherHistories = new HashMap<>();
+  private final Map<Integer, HistoryMismatch> otherHistories = new HashMap<>();
 
   /// The archive that cannot be compared with the cluster yet because the members are unavailable,
   /// or null.
@@ -41,18 +41,18 @@ final class ArchiveChooser {
 
   /// Selects the archive to write to. Not thread-safe.
   ///
-  /// @throws OtherHistory if a new archive is needed at feature level 1, because the previous
+  /// @throws HistoryMismatch if a new archive is needed at feature level 1, because the previous
   ///     release would not find that archive
   Choice choose() throws IOException {
     candidates =
         parts.archives().listForCluster(parts.clusterId()).stream()
             .map(this::cachedInstance)
             .toList();
-    OtherHistory newest = null;
+    HistoryMismatch newest = null;
     for (Archive archive : candidates.reversed()) {
       try {
         return open(archive);
-      } catch (OtherHistory other) {
+      } catch (HistoryMismatch other) {
         otherHistories.put(archive.number(), other);
         newest = newest == null ? other : newest;
       }
@@ -60,7 +60,7 @@ final class ArchiveChooser {
     if (newest == null) {
       return open(parts.archives().get(parts.clusterId(), 1));
     }
-    if (parts.source().probe(0).getIncarnation() == 0) {
+    if (parts.source().readOnSeparateConnection(0).getIncarnation() == 0) {
       throw newest;
     }
     Choice next = open(parts.archives().get(parts.clusterId(), candidates.getLast().number() + 1));
@@ -84,7 +84,7 @@ final class ArchiveChooser {
     try {
       HistoryGuard guard = new HistoryGuard(parts, archive, backups);
       unconfirmed = null;
-      if (!guard.isConfirmed()) {
+      if (!guard.isArchiveConfirmed()) {
         requireNotRefusedEarlier(archive);
         LOG.atWarn()
             .addKeyValue("path", archive.location())
@@ -96,14 +96,14 @@ final class ArchiveChooser {
     } catch (StatusRuntimeException membersDown) {
       unconfirmed = new Listing(archive, backups);
       throw membersDown;
-    } catch (OtherHistory | FormatTooNew refused) {
+    } catch (HistoryMismatch | FormatTooNew refused) {
       unconfirmed = null;
       throw refused;
     }
   }
 
-  private void requireNotRefusedEarlier(Archive archive) throws OtherHistory {
-    OtherHistory earlier = otherHistories.get(archive.number());
+  private void requireNotRefusedEarlier(Archive archive) throws HistoryMismatch {
+    HistoryMismatch earlier = otherHistories.get(archive.number());
     if (earlier != null) {
       throw earlier;
     }

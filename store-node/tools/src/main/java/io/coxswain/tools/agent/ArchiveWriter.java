@@ -39,7 +39,7 @@ final class ArchiveWriter {
   /// Runs any snapshot and verification that is due, and returns the delay until the next step. The
   /// two share a thread, so that only one copy of the data is loaded at a time.
   Duration step() throws IOException {
-    guard.requireNoRefusal();
+    guard.requireArchiveNotRefused();
     Duration pause = snapshots.step();
     verifier.step();
     return pause;
@@ -52,7 +52,7 @@ final class ArchiveWriter {
 
   synchronized void fillReport(AgentReport.Builder report) {
     report.setLocation(archive.location());
-    if (guard.hasRefused()) {
+    if (guard.hasRefusedArchive()) {
       return; // The guard rejected this archive, so its backups cannot restore this cluster.
     }
     snapshots.fillReport(report);
@@ -62,12 +62,12 @@ final class ArchiveWriter {
       lastRestorable =
           shipper
               .storedCoverage()
-              .filter(snapshots::continuesNewestSnapshot)
+              .filter(snapshots::canReplayOntoNewestSnapshot)
               .orElse(lastRestorable);
       Instant began = Times.toInstant(newest.getBeganAt());
       report.setRestorableUntil(
           Times.toTimestamp(
-              snapshots.continuesNewestSnapshot(lastRestorable)
+              snapshots.canReplayOntoNewestSnapshot(lastRestorable)
                       && lastRestorable.until().isAfter(began)
                   ? lastRestorable.until()
                   : began));

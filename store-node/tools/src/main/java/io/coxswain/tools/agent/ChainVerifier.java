@@ -59,7 +59,7 @@ final class ChainVerifier {
 
   /// A verification that has the cluster's hash and waits until the log is archived up to its
   /// index.
-  private record Attempt(Manifest base, Source.Hash cluster) {}
+  private record Attempt(Manifest base, BackupSource.Hash cluster) {}
 
   ChainVerifier(
       Agent.Parts parts,
@@ -87,7 +87,7 @@ final class ChainVerifier {
     if (base == null || (attempt != null && !attempt.base().equals(base))) {
       attempt = null;
     }
-    if (base != null && attempt == null && isDue(base)) {
+    if (base != null && attempt == null && isVerificationDue(base)) {
       beginAttempt(base);
     }
     Attempt ready = attempt;
@@ -97,7 +97,7 @@ final class ChainVerifier {
     }
   }
 
-  private boolean isDue(Manifest base) {
+  private boolean isVerificationDue(Manifest base) {
     Instant now = parts.clock().instant();
     Instant last = verifiedAt;
     if (now.isBefore(notBefore)) {
@@ -116,7 +116,7 @@ final class ChainVerifier {
     unfinished = true;
     notBefore = parts.clock().instant().plus(RETRY_AFTER);
     try {
-      Source.Hash cluster = parts.source().hashKeys();
+      BackupSource.Hash cluster = parts.source().hashKeys();
       var _ = guard.checkHistory();
       attempt = new Attempt(base, cluster);
     } catch (StatusRuntimeException membersFailed) {
@@ -124,7 +124,7 @@ final class ChainVerifier {
     }
   }
 
-  private void verify(Manifest base, Source.Hash cluster) {
+  private void verify(Manifest base, BackupSource.Hash cluster) {
     try {
       Optional<HashKVResponse> found =
           replay.hashAt(base, cluster.index(), snapshots::needsUrgentSnapshot);

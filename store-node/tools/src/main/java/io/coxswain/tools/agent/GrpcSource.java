@@ -18,7 +18,7 @@ import java.util.concurrent.Future;
 
 /// Reads from the members over gRPC. It uses the leader only if no follower can serve the request.
 /// Thread-safe.
-public final class GrpcSource implements Source, AutoCloseable {
+public final class GrpcSource implements BackupSource, AutoCloseable {
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration HASH_TIMEOUT = Duration.ofMinutes(10);
 
@@ -50,12 +50,12 @@ public final class GrpcSource implements Source, AutoCloseable {
   }
 
   @Override
-  public ReadLogResponse probe(long fromIndex) throws IOException {
+  public ReadLogResponse readOnSeparateConnection(long fromIndex) throws IOException {
     return prober.readPreferringFollower(fromIndex);
   }
 
   private ReadLogResponse readLog(Channel member, long fromIndex) throws IOException {
-    ReadLogResponse response = LogReader.request(fromIndex, READ_TIMEOUT).execute(member);
+    ReadLogResponse response = LogReader.readLogCall(fromIndex, READ_TIMEOUT).execute(member);
     if (clusterId != 0 && response.getClusterId() != clusterId) {
       throw Status.FAILED_PRECONDITION
           .withDescription(
@@ -73,7 +73,8 @@ public final class GrpcSource implements Source, AutoCloseable {
       ReadLogResponse position = newReader(connection).readPreferringFollower(0);
       return new Hash(
           position.getAppliedIndex(),
-          MemberCall.freshHash(position.getRevision(), HASH_TIMEOUT).execute(connection.channel()));
+          MemberCall.uncachedHashKv(position.getRevision(), HASH_TIMEOUT)
+              .execute(connection.channel()));
     }
   }
 

@@ -26,7 +26,7 @@ final class HistoryGuard {
   /// fast without a read failing.
   private static final Duration UNCHECKED_PAUSE_MAX = Duration.ofSeconds(5);
 
-  private final Source source;
+  private final BackupSource source;
   private final MemberLog log;
   private final Archive archive;
   private final InstantSource clock;
@@ -39,7 +39,7 @@ final class HistoryGuard {
   private volatile @Nullable IOException refusal;
   private volatile Instant lastRead = Instant.EPOCH;
 
-  /// @throws OtherHistory if the archive is not this cluster's
+  /// @throws HistoryMismatch if the archive is not this cluster's
   HistoryGuard(Agent.Parts parts, Archive archive, List<Manifest> backups) throws IOException {
     this.source = parts.source();
     this.log = new MemberLog(source);
@@ -48,7 +48,7 @@ final class HistoryGuard {
     archive.requireKnownFormat();
     ArchiveEnd stored = ArchiveEnd.of(archive, backups);
     this.end = new AtomicReference<>(stored);
-    checkPosition(stored, source.probe(0));
+    checkPosition(stored, source.readOnSeparateConnection(0));
     checkManifests(backups);
     boolean confirmed =
         checkEntries(stored) == Comparison.SAME || stored.incarnation() != 0 || stored.index() == 0;
@@ -57,7 +57,7 @@ final class HistoryGuard {
 
   /// Whether the archive is empty or proven to be this cluster's. False means that the check was
   /// inconclusive.
-  boolean isConfirmed() {
+  boolean isArchiveConfirmed() {
     return confirmedIndex >= 0;
   }
 
@@ -74,18 +74,18 @@ final class HistoryGuard {
     return !lastRead.equals(Instant.EPOCH);
   }
 
-  boolean hasRefused() {
+  boolean hasRefusedArchive() {
     return refusal != null;
   }
 
-  void requireNoRefusal() throws IOException {
+  void requireArchiveNotRefused() throws IOException {
     IOException earlier = refusal;
     if (earlier != null) {
       throw earlier;
     }
   }
 
-  /// Calls [Source#read] and checks the returned position against the archive. Comparing entries
+  /// Calls [BackupSource#read] and checks the returned position against the archive. Comparing entries
   /// takes several requests, so that happens only after a failed read, a long pause or a change of
   /// the incarnation ID.
   ReadLogResponse readLog(long fromIndex) throws IOException {
@@ -105,7 +105,7 @@ final class HistoryGuard {
   /// Checks the cluster's position and entries against the archive, and returns the position.
   ReadLogResponse checkHistory() throws IOException {
     ArchiveEnd known = archiveEnd();
-    ReadLogResponse position = source.probe(0);
+    ReadLogResponse position = source.readOnSeparateConnection(0);
     checkPosition(known, position);
     var _ = checkEntries(known);
     return position;
@@ -127,39 +127,39 @@ final class HistoryGuard {
     }
     long incarnation = end.get().incarnation();
     if (incarnation != 0 && !Set.of(incarnation).containsAll(ArchiveEnd.incarnations(backups))) {
-      throw refuseArchive(new OtherHistory(archive, "it has a snapshot of another incarnation"));
+      throw refuseArchive(new HistoryMismatch(archive, "it has a snapshot of another incarnation"));
     }
   }
 
   /// Moves the known end of the archive forward to a position that the cluster has reached.
-  void advanceEnd(ArchiveEnd position) {
+  void advanceArchiveEnd(ArchiveEnd position) {
     end.updateAndGet(known -> known.merge(position));
   }
 
   /// Returns the archive's end. Call this before sending a request, because another thread may
   /// advance the end past the position in the response.
   private ArchiveEnd archiveEnd() throws IOException {
-    requireNoRefusal();
+    requireArchiveNotRefused();
     return end.get();
   }
 
   private void checkPosition(ArchiveEnd known, ReadLogResponse cluster) throws IOException {
     FormatTooNew.check("the cluster", Integer.toUnsignedLong(cluster.getFormat()));
     if (known.incarnation() != 0 && cluster.getIncarnation() != known.incarnation()) {
-      throw refuseArchive(new OtherHistory(archive, "its incarnation ID differs"));
+      throw refuseArchive(new HistoryMismatch(archive, "its incarnation ID differs"));
     }
     if (cluster.getAppliedIndex() < known.index() || cluster.getRevision() < known.revision()) {
       throw refuseArchive(
-          new OtherHistory(archive, "it has Raft log entries that the cluster lacks"));
+          new HistoryMismatch(archive, "it has Raft log entries that the cluster lacks"));
     }
-    advanceEnd(new ArchiveEnd(0, 0, cluster.getIncarnation(), LogDigest.UNKNOWN));
+    advanceArchiveEnd(new ArchiveEnd(0, 0, cluster.getIncarnation(), LogDigest.UNKNOWN));
   }
 
   private Comparison checkEntries(ArchiveEnd known) throws IOException {
     Comparison found = log.compare(known.digest());
     if (found == Comparison.DIFFERENT) {
       throw refuseArchive(
-          new OtherHistory(archive, "its last Raft log entries differ from the members'"));
+          new HistoryMismatch(archive, "its last Raft log entries differ from the members'"));
     }
     return found;
   }

@@ -109,7 +109,7 @@ final class LogShipper {
     return waiting.isEmpty() ? lastIndex : waiting.getFirst().first - 1;
   }
 
-  synchronized boolean isDrained() {
+  synchronized boolean isUploadQueueEmpty() {
     return waiting.isEmpty();
   }
 
@@ -118,7 +118,7 @@ final class LogShipper {
     if (startIndex().isEmpty()) {
       resume();
     }
-    if (isFull()) {
+    if (isUploadQueueFull()) {
       return READ_EVERY;
     }
     Instant requestedAt = clock.instant();
@@ -131,7 +131,8 @@ final class LogShipper {
                   + " the agent will take a new snapshot");
       // Continue without a digest of the preceding entries. At this write rate, the members would
       // discard more entries while the agent computed it.
-      startRange(response.getAppliedIndex(), response.getAppliedIndex(), LogDigest.UNKNOWN);
+      startContiguousRange(
+          response.getAppliedIndex(), response.getAppliedIndex(), LogDigest.UNKNOWN);
     } else {
       spool(response, requestedAt);
     }
@@ -144,34 +145,35 @@ final class LogShipper {
   private void resume() throws IOException {
     List<Manifest> backups = archive.backups();
     long appliedIndex = guard.checkHistory().getAppliedIndex();
-    if (backups.isEmpty() || !backups.getLast().getKeyId().equals(archive.keyId())) {
-      startRange(appliedIndex, appliedIndex, guard.digestAt(appliedIndex));
+    if (backups.isEmpty() || !backups.getLast().getKeyId().equals(archive.encryptionKeyId())) {
+      startContiguousRange(appliedIndex, appliedIndex, guard.digestAt(appliedIndex));
       return;
     }
-    long end = archive.endOfLog(backups.getLast());
+    long end = archive.lastRestorableIndex(backups.getLast());
     if (guard.isBackupConfirmed(backups.getLast(), end) || end == appliedIndex) {
-      startRange(backups.getLast().getIndex(), end, guard.digestAt(end));
+      startContiguousRange(backups.getLast().getIndex(), end, guard.digestAt(end));
     } else {
       // The newest backup may belong to another Raft history. Leave a gap in the archived log, so
       // that new entries cannot be replayed onto that backup.
-      startRange(appliedIndex, appliedIndex, guard.digestAt(appliedIndex));
+      startContiguousRange(appliedIndex, appliedIndex, guard.digestAt(appliedIndex));
     }
   }
 
-  private synchronized boolean isFull() {
+  private synchronized boolean isUploadQueueFull() {
     return waiting.size() >= WAITING_MAX;
   }
 
-  private synchronized void startRange(long afterIndex, long last, LogDigest preceding) {
+  private synchronized void startContiguousRange(
+      long afterIndex, long lastReadIndex, LogDigest preceding) {
     waiting.forEach(segment -> segment.closed = true);
     read = new Coverage(afterIndex, Instant.EPOCH);
-    lastIndex = last;
+    lastIndex = lastReadIndex;
     digest = preceding;
   }
 
   private synchronized void spool(ReadLogResponse response, Instant requestedAt)
       throws IOException {
-    guard.requireNoRefusal();
+    guard.requireArchiveNotRefused();
     boolean caughtUp = lastIndex + response.getEntriesCount() == response.getAppliedIndex();
     if (response.getEntriesCount() > 0) {
       LogBatch batch =
@@ -187,7 +189,7 @@ final class LogShipper {
               .build();
       append(batch);
       digest = digest.append(batch.getFirstIndex(), batch.getEntriesList());
-      guard.advanceEnd(
+      guard.advanceArchiveEnd(
           new ArchiveEnd(lastIndex, batch.getRevision(), batch.getIncarnation(), digest));
     }
     if (caughtUp) {

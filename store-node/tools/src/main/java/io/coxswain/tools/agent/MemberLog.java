@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Hashes past entries of the members' Raft log.
-record MemberLog(Source source) {
+record MemberLog(BackupSource source) {
   enum Comparison {
     SAME,
     DIFFERENT,
@@ -47,7 +47,7 @@ record MemberLog(Source source) {
     LogDigest digest = LogDigest.UNKNOWN;
     boolean hasContent = false;
     for (long next = first; next <= last; ) {
-      List<ByteString> entries = source.probe(next).getEntriesList();
+      List<ByteString> entries = source.readOnSeparateConnection(next).getEntriesList();
       if (entries.isEmpty()) {
         return Optional.empty();
       }

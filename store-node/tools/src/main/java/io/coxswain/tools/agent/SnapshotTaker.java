@@ -46,7 +46,7 @@ final class SnapshotTaker {
   private final CopyOnWriteArrayList<String> requests;
   private volatile List<Manifest> backups;
   private volatile String progress = "";
-  private @Nullable Upload upload;
+  private @Nullable PendingSnapshot upload;
   private Instant listedAt = Instant.EPOCH;
   private Instant logCheckedAt = Instant.EPOCH;
 
@@ -78,18 +78,21 @@ final class SnapshotTaker {
   }
 
   void fillReport(AgentReport.Builder report) {
-    report.setProgress(progress).setListed(true).addAllBackups(backups).setGap(hasGap());
+    report.setProgress(progress).setListed(true).addAllBackups(backups).setGap(hasLogGap());
   }
 
   /// Returns the newest snapshot if the archived log can be replayed onto it. The result is empty
   /// otherwise, and while no log is shipped.
   Optional<Manifest> baseSnapshotForLog() {
-    return shipper.startIndex().filter(this::continuesNewestSnapshot).flatMap(_ -> newestBackup());
+    return shipper
+        .startIndex()
+        .filter(this::canReplayOntoNewestSnapshot)
+        .flatMap(_ -> newestBackup());
   }
 
   /// Whether a snapshot is needed that should not wait for other work.
   boolean needsUrgentSnapshot() {
-    return !requests.isEmpty() || hasGap();
+    return !requests.isEmpty() || hasLogGap();
   }
 
   /// Treats the log after this backup as a gap, so that a new snapshot is taken.
@@ -107,11 +110,11 @@ final class SnapshotTaker {
   private Optional<Manifest> newestBackup() {
     return backups.reversed().stream()
         .findFirst()
-        .filter(backup -> backup.getKeyId().equals(archive.keyId()));
+        .filter(backup -> backup.getKeyId().equals(archive.encryptionKeyId()));
   }
 
-  private boolean hasGap() {
-    return shipper.startIndex().filter(start -> !continuesNewestSnapshot(start)).isPresent();
+  private boolean hasLogGap() {
+    return shipper.startIndex().filter(start -> !canReplayOntoNewestSnapshot(start)).isPresent();
   }
 
   /// Runs the work that is due, and returns the delay until the next step.
@@ -151,17 +154,17 @@ final class SnapshotTaker {
   private void detectLogGap() throws IOException {
     long uploaded = shipper.uploadedIndex();
     Optional<Manifest> base = newestBackup();
-    if (base.isPresent() && archive.endOfLog(base.get()) < uploaded) {
+    if (base.isPresent() && archive.lastRestorableIndex(base.get()) < uploaded) {
       gapBefore = uploaded;
     }
   }
 
   /// Whether this range of the log can be replayed onto the newest snapshot.
-  boolean continuesNewestSnapshot(LogShipper.Coverage log) {
-    return continuesNewestSnapshot(log.afterIndex());
+  boolean canReplayOntoNewestSnapshot(LogShipper.Coverage log) {
+    return canReplayOntoNewestSnapshot(log.afterIndex());
   }
 
-  private boolean continuesNewestSnapshot(long start) {
+  private boolean canReplayOntoNewestSnapshot(long start) {
     return newestBackup()
         .filter(backup -> backup.getIndex() >= Math.max(start, gapBefore))
         .filter(backup -> !backup.getId().equals(failedBackupId))
@@ -185,7 +188,7 @@ final class SnapshotTaker {
     if (policy.paused() || (policy.shipsLog() && shipper.startIndex().isEmpty())) {
       return false;
     }
-    return (hasGap() && !now.isBefore(cooldownUntil)) || isDueBySchedule(now);
+    return (hasLogGap() && !now.isBefore(cooldownUntil)) || isDueBySchedule(now);
   }
 
   private boolean isDueBySchedule(Instant now) {
@@ -196,7 +199,7 @@ final class SnapshotTaker {
 
   /// Saves a snapshot to the local disk. Returns null if the feature level was raised meanwhile,
   /// because the snapshot could then have either format.
-  private @Nullable Upload takeSnapshot(Instant now) throws IOException {
+  private @Nullable PendingSnapshot takeSnapshot(Instant now) throws IOException {
     progress = "saving a snapshot";
     Scratch work = parts.scratch().createChild();
     try {
@@ -209,7 +212,8 @@ final class SnapshotTaker {
               .setClusterName(policy.clusterName())
               .setRequest(request)
               .setClosesGap(request.isEmpty() && !isDueBySchedule(now));
-      Upload taken = Upload.takeSnapshot(parts.source(), archive, work, manifest, parts.clock());
+      PendingSnapshot taken =
+          PendingSnapshot.takeSnapshot(parts.source(), archive, work, manifest, parts.clock());
       ReadLogResponse after = guard.checkHistory();
       if (after.getFormat() == before.getFormat()
           && after.getIncarnation() == before.getIncarnation()) {
@@ -223,7 +227,7 @@ final class SnapshotTaker {
     }
   }
 
-  private void storeAndVerify(Upload taken) throws IOException {
+  private void storeAndVerify(PendingSnapshot taken) throws IOException {
     Manifest verified;
     try {
       progress = "uploading the snapshot";
@@ -238,9 +242,9 @@ final class SnapshotTaker {
       archive.discardSnapshot(taken.unverified().getId());
       throw verificationFailure;
     }
-    verified = withPrecedingEntries(verified);
+    verified = withLogDigest(verified);
     archive.putManifest(verified);
-    guard.advanceEnd(ArchiveEnd.of(verified));
+    guard.advanceArchiveEnd(ArchiveEnd.of(verified));
     discard(taken);
     LOG.atInfo()
         .addKeyValue("backup", verified.getId())
@@ -253,7 +257,7 @@ final class SnapshotTaker {
 
   /// Adds the digest of the entries up to the snapshot's index to the manifest. Failures are
   /// ignored, because a verified snapshot must become a backup even if its cluster has been lost.
-  private Manifest withPrecedingEntries(Manifest backup) {
+  private Manifest withLogDigest(Manifest backup) {
     try {
       return backup.toBuilder().addAllPreceding(guard.digestAt(backup.getIndex()).ranges()).build();
     } catch (IOException | StatusRuntimeException _) {
@@ -261,7 +265,7 @@ final class SnapshotTaker {
     }
   }
 
-  private void discard(Upload taken) throws IOException {
+  private void discard(PendingSnapshot taken) throws IOException {
     upload = null;
     taken.work().close();
   }

@@ -69,7 +69,7 @@ public final class Archive {
   }
 
   /// See [Codec#keyId()].
-  public String keyId() {
+  public String encryptionKeyId() {
     return codec.keyId();
   }
 
@@ -127,10 +127,11 @@ public final class Archive {
   }
 
   void requireMatchingEncryptionKey(Manifest backup) throws IOException {
-    if (!backup.getKeyId().equals(keyId())) {
+    if (!backup.getKeyId().equals(encryptionKeyId())) {
       throw new IOException(
           "backup %s was written with %s, but %s is configured"
-              .formatted(backup.getId(), describeKey(backup.getKeyId()), describeKey(keyId())));
+              .formatted(
+                  backup.getId(), describeKey(backup.getKeyId()), describeKey(encryptionKeyId())));
     }
   }
 
@@ -207,7 +208,7 @@ public final class Archive {
   }
 
   /// The last index that can be restored from a backup.
-  public long endOfLog(Manifest backup) throws IOException {
+  public long lastRestorableIndex(Manifest backup) throws IOException {
     return contiguousSegmentsAfter(backup.getIndex()).end();
   }
 

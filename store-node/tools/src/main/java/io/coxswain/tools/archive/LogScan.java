@@ -108,7 +108,7 @@ public record LogScan(
           "%s has snapshots of several incarnations of the cluster; move them into separate storage locations"
               .formatted(archive.location()));
     }
-    if (backups.stream().noneMatch(backup -> backup.getKeyId().equals(archive.keyId()))) {
+    if (backups.stream().noneMatch(backup -> backup.getKeyId().equals(archive.encryptionKeyId()))) {
       archive.requireMatchingEncryptionKey(backups.getLast());
     }
     if (!target.canStartFrom(backups.getFirst())) {

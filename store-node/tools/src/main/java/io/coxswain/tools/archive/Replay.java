@@ -95,7 +95,7 @@ final class Replay {
     long last = batch.getFirstIndex() + batch.getEntriesCount() - 1;
     if (last > replica.index()) {
       checkIncarnation(segment, batch);
-      checkPredecessor(segment, batch);
+      checkPrecedingDigest(segment, batch);
     }
     while (replica.index() < last && !isFinished()) {
       int from = (int) (replica.index() + 1 - batch.getFirstIndex());
@@ -130,11 +130,12 @@ final class Replay {
     return entries;
   }
 
-  private void requireNotPastTarget(long before) throws IOException {
+  private void requireNotPastTarget(long previousRevision) throws IOException {
     if (replica.revision() > target.revisionMax()) {
       throw new IOException(
           "revision %d cannot be restored from %s, because the cluster passed it within one Raft log entry, as a standby or an import does; restore revision %d or %d"
-              .formatted(target.revisionMax(), archive.location(), before, replica.revision()));
+              .formatted(
+                  target.revisionMax(), archive.location(), previousRevision, replica.revision()));
     }
   }
 
@@ -152,7 +153,7 @@ final class Replay {
     incarnationAssigned |= batch.getRevision() != 0;
   }
 
-  private void checkPredecessor(Segment segment, LogBatch batch) throws Mismatch {
+  private void checkPrecedingDigest(Segment segment, LogBatch batch) throws Mismatch {
     int applied = (int) (replica.index() + 1 - batch.getFirstIndex());
     LogDigest claimed =
         new LogDigest(batch.getPrecedingList())

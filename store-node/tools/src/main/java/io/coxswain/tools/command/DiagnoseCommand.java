@@ -51,11 +51,11 @@ final class DiagnoseCommand implements Callable<Integer> {
     SiteReport.lines(member).forEach(line -> System.out.println(sanitize(line)));
     System.out.printf(
         "findings: %d%s%n",
-        Problem.allOf(assessment).size(),
+        Problem.fromAssessment(assessment).size(),
         assessment.getComplete()
             ? ""
             : "; incomplete, because there is no leader or a voter has not reported");
-    Problem.allOf(assessment).forEach(DiagnoseCommand::print);
+    Problem.fromAssessment(assessment).forEach(DiagnoseCommand::print);
     return assessment.getComplete()
             && assessment.getFindingsList().stream().noneMatch(Finding::getHarmful)
         ? 0

@@ -52,10 +52,10 @@ final class FeatureLevelCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    return raise ? raise() : show();
+    return raise ? raiseLevel() : showLevel();
   }
 
-  private int show() {
+  private int showLevel() {
     int exitCode = 0;
     for (URI url : cluster.urls) {
       try (Connection connection = connect(url)) {
@@ -75,7 +75,7 @@ final class FeatureLevelCommand implements Callable<Integer> {
   }
 
   /// Tries only the first endpoint, because raising the level needs all members to respond anyway.
-  private int raise() throws IOException {
+  private int raiseLevel() throws IOException {
     URI url = cluster.urls.getFirst();
     try (Connection connection = connect(url)) {
       RaiseFeatureLevelRequest request =
@@ -104,7 +104,7 @@ final class FeatureLevelCommand implements Callable<Integer> {
         connection.call(MemberCall.describe(DESCRIBE_TIMEOUT)).getIdentity().getFeatureLevel();
     try (GrpcCluster other =
         new GrpcCluster("the remote cluster", remote.endpoints(cluster.credentials))) {
-      int supported = TakeoverCheck.supportedLevel(other);
+      int supported = TakeoverCheck.supportedFeatureLevel(other);
       if (supported < level) {
         throw new IOException(
             "cannot raise the feature level to %d: the remote cluster supports only level %d; upgrade it first"

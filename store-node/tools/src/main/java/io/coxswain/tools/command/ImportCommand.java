@@ -4,11 +4,11 @@ import io.coxswain.client.ClientCredentials;
 import io.coxswain.client.Connection;
 import io.coxswain.client.Endpoints;
 import io.coxswain.tools.importer.CopyFeed;
+import io.coxswain.tools.importer.EtcdApiClient;
 import io.coxswain.tools.importer.Feed;
 import io.coxswain.tools.importer.FirstSnapshot;
 import io.coxswain.tools.importer.Importer;
 import io.coxswain.tools.importer.Journal;
-import io.coxswain.tools.importer.Remote;
 import io.coxswain.tools.importer.Target;
 import io.coxswain.tools.learner.LearnerFeed;
 import io.coxswain.tools.process.StatusServer;
@@ -90,7 +90,7 @@ final class ImportCommand implements Callable<Integer> {
     }
     Journal journal = new Journal(directory.resolve("journal"));
     FirstSnapshot snapshot = new FirstSnapshot(directory);
-    Remote etcd = newEtcdClient();
+    EtcdApiClient etcd = newEtcdClient();
     Feed feed =
         learnerUrl == null
             ? new CopyFeed(etcd, newEtcdClient(), journal)
@@ -105,7 +105,7 @@ final class ImportCommand implements Callable<Integer> {
     Importer importer =
         new Importer(
             etcd,
-            new Target(new Remote(new Connection("the new cluster", cluster.endpoints()))),
+            new Target(new EtcdApiClient(new Connection("the new cluster", cluster.endpoints()))),
             feed,
             snapshot,
             journal);
@@ -118,8 +118,8 @@ final class ImportCommand implements Callable<Integer> {
     return 0;
   }
 
-  private Remote newEtcdClient() {
-    return new Remote(
+  private EtcdApiClient newEtcdClient() {
+    return new EtcdApiClient(
         new Connection(
             "etcd", new Endpoints(urls, ClientCredentials.fromDirectory(credentials), null)));
   }

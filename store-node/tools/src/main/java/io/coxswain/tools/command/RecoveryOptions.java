@@ -109,14 +109,14 @@ final class RecoveryOptions implements SnapshotSource {
             .formatted(Archives.nameOf(archive, all), result.revision(), result.asOf());
     return new Fetched(
         result.endsEarly()
-            ? description + ". " + endsEarlyWarning(String.valueOf(time))
+            ? description + ". " + backupsEndEarlyWarning(String.valueOf(time))
             : description,
         highest - result.revision());
   }
 
   /// Returns the warning for backups that end before `time`. This is not an error, because the
   /// archive of an idle cluster looks the same as one whose newest segments were deleted.
-  static String endsEarlyWarning(String time) {
+  static String backupsEndEarlyWarning(String time) {
     return "Warning: the backups end before %s. If the cluster was written to in between, those writes are missing; check that the backup agent was running and that no objects were deleted"
         .formatted(time);
   }

@@ -54,7 +54,7 @@ final class RestoreOptions {
       // Check the free space during the fetch, because the scratch directory may share its file
       // system with a member that is serving.
       SnapshotSource.Fetched fetched =
-          Supervised.run(
+          SupervisedTask.run(
               () -> source.fetch(scratch, file, progress),
               ToolSupport.stagingSpaceCheck(restoreArguments(file, 0)));
       List<String> arguments = restoreArguments(file, fetched.revisionsBehind());

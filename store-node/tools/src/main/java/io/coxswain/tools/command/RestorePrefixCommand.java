@@ -97,7 +97,7 @@ final class RestorePrefixCommand implements Callable<Integer> {
               KeyRange.ofPrefix(KeyText.parse(prefix)),
               new PrefixRestore.Leases(detachExpired, recreateLeased),
               new PrefixRestore.Output(line.getOut()::println, err::println, progress));
-      ReadLogResponse live = cluster.position();
+      ReadLogResponse live = cluster.readLogPosition();
       Archive archive =
           storage.selectArchive(
               clusterId == null ? Long.toHexString(live.getClusterId()) : clusterId, scratch);
@@ -127,7 +127,7 @@ final class RestorePrefixCommand implements Callable<Integer> {
                           .formatted(asOf, time, past.revision()));
                 }
                 if (!own && !reachedTarget) {
-                  err.println(RecoveryOptions.endsEarlyWarning(requireNonNull(time)) + ".");
+                  err.println(RecoveryOptions.backupsEndEarlyWarning(requireNonNull(time)) + ".");
                 }
                 err.printf("Comparing with revision %d, as of %s.%n", past.revision(), asOf);
                 if (dryRun) {
@@ -174,7 +174,7 @@ final class RestorePrefixCommand implements Callable<Integer> {
       Optional<Manifest> newest = ArchiveSelector.newestBackup(archive);
       if (newest.isPresent()
           && (newest.get().getRevision() == live.getRevision()
-              || archive.endOfLog(newest.get()) >= live.getAppliedIndex())) {
+              || archive.lastRestorableIndex(newest.get()) >= live.getAppliedIndex())) {
         return true;
       }
       if (System.nanoTime() - began >= Duration.ofSeconds(waitSeconds).toNanos()) {

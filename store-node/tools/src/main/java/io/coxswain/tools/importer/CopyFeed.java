@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public final class CopyFeed implements Feed {
   private static final int LEASE_BATCH_SIZE = 5000;
 
-  private final Remote etcd;
+  private final EtcdApiClient etcd;
   private final Journal journal;
   private final WatchRecorder recorder;
 
@@ -35,7 +35,7 @@ public final class CopyFeed implements Feed {
 
   /// @param etcd the client for the forwarding thread
   /// @param watched a second client of the same cluster, for the receiving thread
-  public CopyFeed(Remote etcd, Remote watched, Journal journal) throws IOException {
+  public CopyFeed(EtcdApiClient etcd, EtcdApiClient watched, Journal journal) throws IOException {
     this.etcd = etcd;
     this.journal = journal;
     this.recorder = new WatchRecorder(watched, journal);
@@ -43,7 +43,7 @@ public final class CopyFeed implements Feed {
 
   @Override
   public Duration receive() throws IOException {
-    recorder.record();
+    recorder.recordNextResponse();
     return Duration.ZERO;
   }
 
@@ -54,7 +54,7 @@ public final class CopyFeed implements Feed {
 
   @Override
   public boolean forward(Target target) throws IOException {
-    long applied = target.position().getRevision();
+    long applied = target.importPosition().getRevision();
     journal.trim(applied);
     List<InternalRaftRequest.Builder> requests = new ArrayList<>();
     Set<Long> leases = new HashSet<>();
@@ -63,8 +63,8 @@ public final class CopyFeed implements Feed {
       events.forEach(event -> leases.add(event.getKv().getLease()));
       requests.add(
           revision.size() > BATCH_BYTES
-              ? Revisions.toCondensedRequest(events, target.remote())
-              : Revisions.toRequest(events));
+              ? RevisionConverter.toCondensedRequest(events, target.remote())
+              : RevisionConverter.toRequest(events));
     }
     if (requests.isEmpty()) {
       return false;
@@ -75,7 +75,7 @@ public final class CopyFeed implements Feed {
             .map(request -> request.getLeaseRevoke().getID())
             .collect(Collectors.toSet()));
     target.apply(requests);
-    if (target.position().getRevision() != applied + requests.size()) {
+    if (target.importPosition().getRevision() != applied + requests.size()) {
       throw Feed.permanentFailure("the keys in the new cluster differ from those in etcd");
     }
     return true;
@@ -91,7 +91,7 @@ public final class CopyFeed implements Feed {
         grants.add(
             InternalRaftRequest.newBuilder()
                 .setLeaseGrant(
-                    LeaseGrantRequest.newBuilder().setID(id).setTTL(etcd.grantedSeconds(id))));
+                    LeaseGrantRequest.newBuilder().setID(id).setTTL(etcd.grantedTtlSeconds(id))));
       }
       target.apply(grants);
       granted.addAll(some);
@@ -119,7 +119,8 @@ public final class CopyFeed implements Feed {
     }
     grantMissingLeases(alive, target);
     long wanted =
-        Math.min(etcd.findCompactedRevision(compacted, current), target.position().getRevision());
+        Math.min(
+            etcd.findCompactedRevision(compacted, current), target.importPosition().getRevision());
     if (wanted > compacted) {
       target.apply(
           List.of(

@@ -26,7 +26,7 @@ public final class Importer {
   /// The maximum backoff after a failure. It is short because etcd may be fenced meanwhile.
   private static final Duration PAUSE_MAX = Duration.ofSeconds(2);
 
-  private final Remote etcd;
+  private final EtcdApiClient etcd;
   private final Target target;
   private final Feed feed;
   private final FirstSnapshot snapshot;
@@ -42,7 +42,8 @@ public final class Importer {
   private volatile boolean leftEtcd;
   private long reconcileAtNanos = System.nanoTime();
 
-  public Importer(Remote etcd, Target target, Feed feed, FirstSnapshot snapshot, Journal journal)
+  public Importer(
+      EtcdApiClient etcd, Target target, Feed feed, FirstSnapshot snapshot, Journal journal)
       throws IOException {
     this.etcd = etcd;
     this.target = target;
@@ -82,13 +83,13 @@ public final class Importer {
   }
 
   private Duration stepForwarder() throws IOException {
-    switchover.resolveAttempt();
+    switchover.completeOrRollBack();
     Optional<String> request = Objects.requireNonNull(requested.getAndSet(Optional.empty()));
     if (request.isPresent()
         && !targetOpen
         && switchover.lastAttempt().getStep() != Switch.Step.SUCCEEDED) {
       switchover.attempt(request.get());
-      switchover.resolveAttempt();
+      switchover.completeOrRollBack();
     }
     if (targetOpen || !prepareTarget()) {
       return WAITING;

@@ -33,13 +33,13 @@ final class Switchover {
   /// etcd is fenced only once a catch-up round takes no longer than this.
   private static final Duration CAUGHT_UP_THRESHOLD = Duration.ofMillis(500);
 
-  private final Remote etcd;
+  private final EtcdApiClient etcd;
   private final Target target;
   private final Feed feed;
   private final Journal journal;
   private volatile Switch last;
 
-  Switchover(Remote etcd, Target target, Feed feed, Journal journal) throws IOException {
+  Switchover(EtcdApiClient etcd, Target target, Feed feed, Journal journal) throws IOException {
     this.etcd = etcd;
     this.target = target;
     this.feed = feed;
@@ -60,7 +60,7 @@ final class Switchover {
   }
 
   /// Attempts the switchover, unless this request was already attempted. The caller must call
-  /// [#resolveAttempt()] afterwards.
+  /// [#completeOrRollBack()] afterwards.
   void attempt(String request) throws IOException {
     if (!journal.get(LAST + "/" + request).isEmpty()) {
       return;
@@ -76,7 +76,7 @@ final class Switchover {
       recordStep(
           last.toBuilder()
               .setStep(Switch.Step.FENCING)
-              .setFenceId(target.position().getClusterId()));
+              .setFenceId(target.importPosition().getClusterId()));
       runWithDeadline(this::fenceEtcdAndOpenTarget);
     } catch (IOException | RuntimeException failed) {
       last = last.toBuilder().setMessage(Failures.describe(failed)).build();
@@ -85,7 +85,7 @@ final class Switchover {
 
   /// Resolves an attempt in progress. It succeeds if the new cluster accepts writes; otherwise etcd
   /// is unfenced and it fails.
-  void resolveAttempt() throws IOException {
+  void completeOrRollBack() throws IOException {
     Switch.Step step = last.getStep();
     if (!isInProgress()) {
       return;
@@ -162,7 +162,7 @@ final class Switchover {
   }
 
   private void catchUp(StatusResponse source) throws IOException {
-    while (!feed.hasCaughtUp(target.position(), source)) {
+    while (!feed.hasCaughtUp(target.importPosition(), source)) {
       if (Context.current().isCancelled()) {
         throw new IOException(
             "the new cluster did not catch up with etcd within %d s"
@@ -190,7 +190,7 @@ final class Switchover {
     }
   }
 
-  static boolean usersDiffer(Remote etcd, Remote target) throws IOException {
+  static boolean usersDiffer(EtcdApiClient etcd, EtcdApiClient target) throws IOException {
     Optional<AuthStatusResponse> inEtcd = etcd.authStatus();
     return inEtcd.isPresent() && !inEtcd.equals(target.authStatus());
   }

@@ -13,20 +13,20 @@ import org.jspecify.annotations.Nullable;
 
 /// The client of the new cluster's import service. Not thread-safe.
 public final class Target {
-  private final Remote remote;
+  private final EtcdApiClient remote;
   private @Nullable ImportResponse position;
 
-  public Target(Remote remote) {
+  public Target(EtcdApiClient remote) {
     this.remote = remote;
   }
 
-  Remote remote() {
+  EtcdApiClient remote() {
     return remote;
   }
 
   /// Returns how far the new cluster has applied the import. Earlier requests that are still in
   /// flight cannot change this position afterwards.
-  public ImportResponse position() throws IOException {
+  public ImportResponse importPosition() throws IOException {
     if (position == null) {
       ImportState found = send(ImportRequest.newBuilder()).getState();
       if (found.getPhase() == ImportState.Phase.NONE) {
@@ -38,13 +38,13 @@ public final class Target {
   }
 
   boolean acceptsClientWrites() throws IOException {
-    return position().getState().getPhase() == ImportState.Phase.OPEN;
+    return importPosition().getState().getPhase() == ImportState.Phase.OPEN;
   }
 
-  /// Sends changes to the new cluster. It may apply only a prefix of them, which [#position()] then
+  /// Sends changes to the new cluster. It may apply only a prefix of them, which [#importPosition()] then
   /// shows.
   public void apply(ImportRequest.Builder request) throws IOException {
-    long sequence = position().getState().getSequence();
+    long sequence = importPosition().getState().getSequence();
     position = null;
     position = send(request.setSequence(sequence));
   }

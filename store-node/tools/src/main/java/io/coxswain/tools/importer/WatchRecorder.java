@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
 final class WatchRecorder {
   private static final String HEAD = "watched";
 
-  private final Remote etcd;
+  private final EtcdApiClient etcd;
   private final Journal journal;
   private final WatchResponse.Builder revision = WatchResponse.newBuilder();
   private @Nullable BlockingClientCall<WatchRequest, WatchResponse> watch;
   private volatile long head;
   private volatile boolean created;
 
-  WatchRecorder(Remote etcd, Journal journal) throws IOException {
+  WatchRecorder(EtcdApiClient etcd, Journal journal) throws IOException {
     this.etcd = etcd;
     this.journal = journal;
     this.head = Int64Value.parseFrom(journal.get(HEAD)).getValue();
@@ -47,7 +47,7 @@ final class WatchRecorder {
   }
 
   /// Records one watch response, waiting up to a second for it.
-  void record() throws IOException {
+  void recordNextResponse() throws IOException {
     if (head == 0) {
       long now = etcd.status().getHeader().getRevision();
       journal.put(HEAD, Int64Value.of(now));
@@ -76,8 +76,8 @@ final class WatchRecorder {
                 WatchRequest.newBuilder()
                     .setCreateRequest(
                         WatchCreateRequest.newBuilder()
-                            .setKey(Remote.ZERO)
-                            .setRangeEnd(Remote.ZERO)
+                            .setKey(EtcdApiClient.ZERO)
+                            .setRangeEnd(EtcdApiClient.ZERO)
                             .setStartRevision(head + 1)
                             .setFragment(true))
                     .build());

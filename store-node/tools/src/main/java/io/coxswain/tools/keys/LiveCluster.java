@@ -48,12 +48,12 @@ public final class LiveCluster implements AutoCloseable {
   }
 
   /// The cluster's identity, applied index and revision.
-  public ReadLogResponse position() throws IOException {
-    return call(LogReader.request(0, CALL_TIMEOUT));
+  public ReadLogResponse readLogPosition() throws IOException {
+    return call(LogReader.readLogCall(0, CALL_TIMEOUT));
   }
 
   /// Creates a [SpaceCheck] from the current usage of one member and of all tenants.
-  SpaceCheck spaceCheck() throws IOException {
+  SpaceCheck newSpaceCheck() throws IOException {
     DescribeResponse described = call(MemberCall.describe(CALL_TIMEOUT));
     return new SpaceCheck(
         described.getSpace(),

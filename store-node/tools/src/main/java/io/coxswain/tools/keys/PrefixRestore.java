@@ -64,7 +64,7 @@ public final class PrefixRestore {
   /// Lists the changes without writing them, and throws if they would exceed a limit or quota.
   public void dryRun(Replica past) throws IOException {
     long revision = cluster.countKeys(prefix).getHeader().getRevision();
-    SpaceCheck space = cluster.spaceCheck();
+    SpaceCheck space = cluster.newSpaceCheck();
     new PrefixDiff(prefix, past, cluster, leases)
         .visit(revision, difference -> recordDifference(difference, space));
     printSummary();
@@ -120,7 +120,7 @@ public final class PrefixRestore {
     if (now.getCount() != start.getCount()) {
       throw new ConcurrentWrite("the prefix");
     }
-    SpaceCheck space = cluster.spaceCheck();
+    SpaceCheck space = cluster.newSpaceCheck();
     try (OutputStream deletes = new BufferedOutputStream(Files.newOutputStream(deleteFile));
         OutputStream puts = new BufferedOutputStream(Files.newOutputStream(putFile))) {
       diff.visit(

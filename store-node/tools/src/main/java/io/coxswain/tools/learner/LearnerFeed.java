@@ -14,10 +14,10 @@ import io.coxswain.api.migration.LearnerIdentity;
 import io.coxswain.api.migration.LearnerState;
 import io.coxswain.api.raftpb.Entry;
 import io.coxswain.client.ClientCredentials;
+import io.coxswain.tools.importer.EtcdApiClient;
 import io.coxswain.tools.importer.Feed;
 import io.coxswain.tools.importer.FirstSnapshot;
 import io.coxswain.tools.importer.Journal;
-import io.coxswain.tools.importer.Remote;
 import io.coxswain.tools.importer.Target;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -40,7 +40,7 @@ public final class LearnerFeed implements Feed {
   private static final String IDENTITY = "identity";
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-  private final Remote etcd;
+  private final EtcdApiClient etcd;
   private final Journal journal;
   private final String url;
   private final Optional<SSLContext> tls;
@@ -56,7 +56,7 @@ public final class LearnerFeed implements Feed {
   public record Address(URI url, InetSocketAddress socket, ClientCredentials certificates) {}
 
   /// @param etcd the client for the receiving thread
-  public LearnerFeed(Remote etcd, Journal journal, FirstSnapshot snapshot, Address address)
+  public LearnerFeed(EtcdApiClient etcd, Journal journal, FirstSnapshot snapshot, Address address)
       throws IOException {
     this.etcd = etcd;
     this.journal = journal;
@@ -161,7 +161,8 @@ public final class LearnerFeed implements Feed {
       throws IOException {
     return etcd.connection()
         .call(member ->
-            call.apply(ClusterGrpc.newBlockingStub(member).withDeadlineAfter(Remote.CALL_TIMEOUT)));
+            call.apply(
+                ClusterGrpc.newBlockingStub(member).withDeadlineAfter(EtcdApiClient.CALL_TIMEOUT)));
   }
 
   /// Whether the learner has a committed entry. A received snapshot is not required, because etcd
@@ -173,7 +174,7 @@ public final class LearnerFeed implements Feed {
 
   @Override
   public boolean forward(Target target) throws IOException {
-    long applied = target.position().getState().getIndex();
+    long applied = target.importPosition().getState().getIndex();
     LearnerState log = follower.state();
     if (applied < log.getBaseIndex()) {
       throw Feed.permanentFailure(

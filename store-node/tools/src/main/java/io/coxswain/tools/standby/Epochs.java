@@ -15,7 +15,7 @@ final class Epochs {
   private Epochs() {}
 
   /// The log index of the cluster's last promotion, or 0.
-  static long of(StandbyStatus cluster) {
+  static long lastPromotionIndex(StandbyStatus cluster) {
     return cluster.getState().getPromotion().getStart().getIndex();
   }
 

@@ -42,7 +42,8 @@ public final class GrpcCluster implements Cluster, AutoCloseable {
     this.endpoints = endpoints;
     this.members = new AllMembers(endpoints);
     this.connection = new Connection(name, endpoints);
-    this.log = new LogReader(connection, fromIndex -> LogReader.request(fromIndex, CALL_TIMEOUT));
+    this.log =
+        new LogReader(connection, fromIndex -> LogReader.readLogCall(fromIndex, CALL_TIMEOUT));
   }
 
   @Override
@@ -102,7 +103,7 @@ public final class GrpcCluster implements Cluster, AutoCloseable {
       // `HashKV` reads local state. This linearizable call ensures that the member has applied the
       // revision.
       var _ = describe(member);
-      return MemberCall.freshHash(revision, HASH_TIMEOUT)
+      return MemberCall.uncachedHashKv(revision, HASH_TIMEOUT)
           .emptyOnError(failed -> Failures.hasWireError(failed, WireError.COMPACTED))
           .execute(member);
     });

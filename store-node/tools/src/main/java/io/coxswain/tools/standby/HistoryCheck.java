@@ -32,14 +32,15 @@ final class HistoryCheck {
     return true;
   }
 
-  /// Records a divergence and throws, unless `same` is true.
+  /// Records a divergence and throws, unless `historiesMatch` is true.
   ///
   /// @param match the state of both clusters before they were compared
-  static void requireNoDivergence(boolean same, Pair pair, Match match) throws IOException {
-    if (same) {
+  static void requireNoDivergence(boolean historiesMatch, Pair pair, Match match)
+      throws IOException {
+    if (historiesMatch) {
       return;
     }
-    Match now = pair.observe();
+    Match now = pair.readState();
     if (!Pair.isSamePhase(match.local(), now.local())
         || !Pair.isSamePhase(match.remote(), now.remote())) {
       throw new IOException("a cluster changed its role while the data was compared; try again");

@@ -12,8 +12,8 @@ import java.io.IOException;
 public record Pair(Cluster local, Cluster remote, PairMemory memory) {
   private static final int OBSERVE_ATTEMPTS = 5;
 
-  Match observe() throws IOException {
-    return observe(local.describe());
+  Match readState() throws IOException {
+    return readState(local.describe());
   }
 
   /// Returns the state of the pair. A switchover between two reads would look like two primaries, so
@@ -21,7 +21,7 @@ public record Pair(Cluster local, Cluster remote, PairMemory memory) {
   /// because a member ignores a replay that is out of date.
   ///
   /// @param first a local status that was just read
-  Match observe(StandbyStatus first) throws IOException {
+  Match readState(StandbyStatus first) throws IOException {
     StandbyStatus before = first;
     for (int attempt = 0; attempt < OBSERVE_ATTEMPTS; attempt++) {
       Match match = PairTable.match(memory.withDivergence(before), describeRemote());
@@ -50,7 +50,7 @@ public record Pair(Cluster local, Cluster remote, PairMemory memory) {
   static boolean isSamePhase(StandbyStatus before, StandbyStatus after) {
     return before.getIncarnation() == after.getIncarnation()
         && before.getState().getRole() == after.getState().getRole()
-        && Epochs.of(before) == Epochs.of(after)
+        && Epochs.lastPromotionIndex(before) == Epochs.lastPromotionIndex(after)
         && (before.getState().getPrimary().getIndex() == 0)
             == (after.getState().getPrimary().getIndex() == 0);
   }
@@ -71,8 +71,8 @@ public record Pair(Cluster local, Cluster remote, PairMemory memory) {
                 .setSuccessor(successor.getIncarnation())
                 .mergeCause(
                     FenceCause.newBuilder()
-                        .setTargetEpoch(Epochs.of(target))
-                        .setSuccessorEpoch(Epochs.of(successor))
+                        .setTargetEpoch(Epochs.lastPromotionIndex(target))
+                        .setSuccessorEpoch(Epochs.lastPromotionIndex(successor))
                         .setSuccessorRevision(successor.getRevision())
                         .build()));
   }

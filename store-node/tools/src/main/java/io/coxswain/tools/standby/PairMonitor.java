@@ -96,9 +96,9 @@ public final class PairMonitor {
         .ifPresent(site::setCertificateExpirySeconds);
     try {
       next.setBootstrap(PairTable.bootstrapVerdict(pair.describeRemote()));
-      next.setRemoteSupportedLevel(TakeoverCheck.supportedLevel(pair.remote()));
+      next.setRemoteSupportedLevel(TakeoverCheck.supportedFeatureLevel(pair.remote()));
       site.setRemoteUnreachable(false).setRemoteSupportedLevel(next.getRemoteSupportedLevel());
-      Match match = pair.observe();
+      Match match = pair.readState();
       next.setTakeover(TakeoverCheck.run(pair, match, dueRevision));
       next.getTakeoverBuilder().addAllObstacles(TakeoverCheck.publishedObstacles(match));
       dueRevision = match.canReplicate() ? match.first().getRevision() : 0;

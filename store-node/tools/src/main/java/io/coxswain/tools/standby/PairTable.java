@@ -84,7 +84,7 @@ public final class PairTable {
               "%2$s is the standby of %1$s"),
           new Row(
               PairState.SWITCHING,
-              (first, second) -> isDemotedFor(first, second) && canReplayFrom(second, first),
+              (first, second) -> isDemotedInFavorOf(first, second) && canReplayFrom(second, first),
               Action.REPLAY,
               "%2$s is taking over, and both reject writes; finish its promotion"),
           new Row(
@@ -193,13 +193,13 @@ public final class PairTable {
 
   private static boolean tookOverFrom(StandbyStatus first, StandbyStatus second) {
     Promotion promotion = first.getState().getPromotion();
-    return isDemotedFor(second, first)
+    return isDemotedInFavorOf(second, first)
         && !promotion.getForced()
         && Epochs.hasLaterPromotion(first, second)
         && promotion.getPredecessor().getIndex() == second.getState().getDemotedIndex();
   }
 
-  private static boolean isDemotedFor(StandbyStatus demoted, StandbyStatus successor) {
+  private static boolean isDemotedInFavorOf(StandbyStatus demoted, StandbyStatus successor) {
     LogPosition at = demoted.getState().getPrimary();
     return at.getIncarnation() == successor.getIncarnation() && at.getIndex() == 0;
   }

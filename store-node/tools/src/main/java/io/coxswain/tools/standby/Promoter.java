@@ -42,17 +42,17 @@ public final class Promoter {
       progress.accept("This cluster is already the primary.");
       return;
     }
-    Match match = observe(standby);
+    Match match = readPairState(standby);
     if (!match.canReplicate() || !match.localIsSecond()) {
       throw new Conflict(match.message());
     }
     if (PairTable.isPrimary(match.remote())) {
       warnOf(TakeoverCheck.publishedObstacles(match));
-      requireNoObstacle(match);
+      requireReadyForPromotion(match);
       compareData();
       catchUp();
       // Check again, because comparing the data can take minutes.
-      requireNoObstacle(observe(pair.local().describe()));
+      requireReadyForPromotion(readPairState(pair.local().describe()));
     }
     try {
       demoteAndPromote(standby);
@@ -67,15 +67,15 @@ public final class Promoter {
 
   /// Fails unless the standby could take over now. It works in either site, and changes nothing.
   public void dryRun() throws IOException {
-    Match match = observe(pair.local().describe());
+    Match match = readPairState(pair.local().describe());
     warnOf(TakeoverCheck.publishedObstacles(match));
-    requireNoObstacle(match);
+    requireReadyForPromotion(match);
     progress.accept("The standby could take over now: %s.".formatted(match.message()));
   }
 
-  private Match observe(StandbyStatus local) throws IOException {
+  private Match readPairState(StandbyStatus local) throws IOException {
     try {
-      return pair.observe(local);
+      return pair.readState(local);
     } catch (IOException unreachable) {
       throw new IOException(
           "a planned switchover needs both clusters: %s. Nothing was changed. If the primary is lost, add --force."
@@ -88,7 +88,7 @@ public final class Promoter {
     obstacles.forEach(obstacle -> progress.accept("WARNING: %s.".formatted(obstacle.getMessage())));
   }
 
-  private void requireNoObstacle(Match match) throws IOException {
+  private void requireReadyForPromotion(Match match) throws IOException {
     List<String> obstacles =
         TakeoverCheck.run(pair, match, 0).getObstaclesList().stream()
             .map(Obstacle::getMessage)
@@ -106,7 +106,7 @@ public final class Promoter {
     progress.accept("Comparing the data of both clusters.");
     for (int attempt = 0; attempt < HASH_ATTEMPTS; attempt++) {
       catchUp();
-      Match match = pair.observe();
+      Match match = pair.readState();
       if (!match.canReplicate() || !match.localIsSecond()) {
         throw new Conflict(match.message());
       }
@@ -167,7 +167,7 @@ public final class Promoter {
       if (match.state() == PairState.ATTACHING && match.localIsSecond()) {
         // Attach to the remote primary first, so that the forced promotion counts as later than
         // that primary's own promotion.
-        replicator.attach(match);
+        replicator.attachToPrimary(match);
       }
     }
     if (PairTable.isPrimary(local)) {
@@ -236,7 +236,7 @@ public final class Promoter {
 
   /// Resolves a conflict of two primaries in favor of the remote one.
   public void fenceLocal() throws IOException {
-    Match match = pair.observe();
+    Match match = pair.readState();
     if (!PairTable.isFenced(match.local())) {
       if (match.state() != PairState.TWO_PRIMARIES) {
         throw new Conflict(

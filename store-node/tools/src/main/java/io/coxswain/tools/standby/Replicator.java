@@ -74,7 +74,7 @@ public final class Replicator {
       return PairTable.isPrimary(status) ? Progress.CURRENT : Progress.SWITCHING;
     }
     if (match.row().action() == PairTable.Action.ATTACH) {
-      attach(match);
+      attachToPrimary(match);
       return Progress.BEHIND;
     }
     for (int read = 0; read < READS_PER_STEP && isReplaying(); read++) {
@@ -90,22 +90,24 @@ public final class Replicator {
   /// Fences a superseded cluster, in whichever site it is, and returns the resulting state.
   Match reconcileRoles() throws IOException {
     status = pair.local().describe();
-    Match match = pair.observe(status);
+    Match match = pair.readState(status);
     if (match.row().action() == PairTable.Action.FENCE) {
       var _ =
           pair.secondClusterOf(match).applyChange(Pair.fenceRequest(match.second(), match.first()));
-      match = pair.observe();
+      match = pair.readState();
     }
     status = match.local();
     if (match.isLocalSolePrimary() && status.getState().getPromotion().getMustFence()) {
       applyLocalChange(
           StandbyChange.newBuilder()
-              .setFenced(StandbyChange.Fenced.newBuilder().setStartIndex(Epochs.of(status))));
+              .setFenced(
+                  StandbyChange.Fenced.newBuilder()
+                      .setStartIndex(Epochs.lastPromotionIndex(status))));
     }
     return match;
   }
 
-  void attach(Match match) throws IOException {
+  void attachToPrimary(Match match) throws IOException {
     applyLocalChange(
         StandbyChange.newBuilder()
             .setAttach(

@@ -21,12 +21,12 @@ public final class TakeoverCheck {
 
   private TakeoverCheck() {}
 
-  /// @param dueRevision the standby counts as behind if it has not reached this revision
-  static TakeoverReport run(Pair pair, Match match, long dueRevision) throws IOException {
+  /// @param requiredRevision the standby counts as behind if it has not reached this revision
+  static TakeoverReport run(Pair pair, Match match, long requiredRevision) throws IOException {
     TakeoverCheck check = new TakeoverCheck();
     check.addObstacleUnless(match.canReplicate(), Kind.PAIR_STATE, match.message());
     if (match.canReplicate()) {
-      check.checkPosition(pair.firstClusterOf(match), match, dueRevision);
+      check.checkReplicationLag(pair.firstClusterOf(match), match, requiredRevision);
       check.checkLimits(match.second().getLimits(), match.first().getLimits());
       DescribeResponse primary = pair.firstClusterOf(match).members().getFirst();
       pair.secondClusterOf(match).members().forEach(member -> check.checkMember(member, primary));
@@ -68,18 +68,21 @@ public final class TakeoverCheck {
 
   /// The highest feature level that all responding members support. The other cluster of the pair
   /// must not be raised above it.
-  public static int supportedLevel(Cluster cluster) throws IOException {
+  public static int supportedFeatureLevel(Cluster cluster) throws IOException {
     return cluster.members().stream()
         .mapToInt(member -> member.getIdentity().getFeatureLevel())
         .min()
         .orElseThrow();
   }
 
-  private void checkPosition(Cluster primary, Match match, long dueRevision) throws IOException {
+  private void checkReplicationLag(Cluster primary, Match match, long requiredRevision)
+      throws IOException {
     long index =
-        Math.max(match.second().getState().getPrimary().getIndex(), Epochs.of(match.first()));
+        Math.max(
+            match.second().getState().getPrimary().getIndex(),
+            Epochs.lastPromotionIndex(match.first()));
     addObstacleUnless(
-        match.second().getRevision() >= dueRevision && primary.readLog(index + 1).isPresent(),
+        match.second().getRevision() >= requiredRevision && primary.readLog(index + 1).isPresent(),
         Kind.BEHIND,
         "the standby is too far behind its primary; check the replicator in the standby's site");
   }

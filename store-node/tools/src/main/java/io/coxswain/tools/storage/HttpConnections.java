@@ -35,7 +35,7 @@ final class HttpConnections {
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
 
   static {
-    ProxyLogin.allowForTunnels();
+    ProxyLogin.allowBasicAuthForTunnels();
   }
 
   private final ProxyEnvironment proxies;

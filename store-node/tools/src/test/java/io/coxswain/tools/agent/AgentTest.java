@@ -92,7 +92,8 @@ class AgentTest {
     assertThat(cluster.snapshots).isEqualTo(7);
     assertThat(archive().backups())
         .hasSize(3)
-        .allSatisfy(backup -> assertThat(archive().endOfLog(backup)).isEqualTo(cluster.index));
+        .allSatisfy(
+            backup -> assertThat(archive().lastRestorableIndex(backup)).isEqualTo(cluster.index));
     assertThat(names("c0/log/")).hasSize(13);
     assertThat(names("")).containsExactly("c0/");
     assertThat(stranger).exists();

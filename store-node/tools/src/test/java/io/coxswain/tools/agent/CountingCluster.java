@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /// A cluster whose whole state is its index, which is also its revision, and a hash of all its entries.
-final class CountingCluster implements Source {
+final class CountingCluster implements BackupSource {
   long index = 1;
   long released;
   int snapshots;

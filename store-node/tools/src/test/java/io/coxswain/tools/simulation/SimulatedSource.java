@@ -8,7 +8,7 @@ import io.coxswain.server.cluster.state.AppliedState;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
 import io.coxswain.server.sim.cluster.SimulatedHost;
 import io.coxswain.server.storage.mvcc.KvHashResult;
-import io.coxswain.tools.agent.Source;
+import io.coxswain.tools.agent.BackupSource;
 import io.grpc.Status;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Asks any member of a simulated cluster, while its world runs on.
 ///
 /// @param told the highest revision in any answer
-record SimulatedSource(SimulatedCluster cluster, AtomicLong told) implements Source {
+record SimulatedSource(SimulatedCluster cluster, AtomicLong told) implements BackupSource {
   @Override
   public ReadLogResponse read(long fromIndex) {
     return read(cluster.anyHost(), fromIndex);

@@ -112,7 +112,7 @@ final class PromotionModel {
   }
 
   private void register(LoggedState cluster, StandbyStatus status) {
-    primaries.put(List.of(status.getIncarnation(), Epochs.of(status)), of(cluster));
+    primaries.put(List.of(status.getIncarnation(), Epochs.lastPromotionIndex(status)), of(cluster));
   }
 
   private Knowledge primary(long incarnation, long index) {

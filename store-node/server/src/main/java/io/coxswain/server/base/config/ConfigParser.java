@@ -49,7 +49,8 @@ final class ConfigParser {
     var _ = parsePath(DATA_DIR, dataDir);
     InitialCluster listed = InitialCluster.read(settings.get(INITIAL_CLUSTER));
     NodeConfig.Urls urls =
-        new OwnUrls(settings, machine).read(listed.peerUrlsByName().getOrDefault(name, List.of()));
+        new MemberUrlFlags(settings, machine)
+            .read(listed.peerUrlsByName().getOrDefault(name, List.of()));
     return new NodeConfig(
         name,
         dataDir,
@@ -230,7 +231,7 @@ final class ConfigParser {
             gates.isOn(FeatureGate.COMPACT_HASH_CHECK),
             parseDuration(COMPACT_HASH_CHECK_TIME)),
         parseCompaction(),
-        new BrowserAccess(settings.list(Flag.CORS), settings.list(Flag.HOST_WHITELIST)),
+        new BrowserAccess(settings.getList(Flag.CORS), settings.getList(Flag.HOST_WHITELIST)),
         gates.isOn(FeatureGate.LEASE_CHECKPOINT),
         WarmUpMode.valueOf(
             settings

@@ -69,7 +69,7 @@ public record DiscoverySettings(
             || settings.has(DISCOVERY_CERT);
     String scheme = tls ? "https://" : "http://";
     List<URI> urls =
-        settings.list(DISCOVERY_ENDPOINTS).stream()
+        settings.getList(DISCOVERY_ENDPOINTS).stream()
             .map(String::strip)
             .map(text ->
                 UrlList.parseOne(DISCOVERY_ENDPOINTS, text.contains("://") ? text : scheme + text))

@@ -113,17 +113,19 @@ public record RestoreConfig(
         file,
         parseBumpRevision(flags),
         isTrue(flags, SKIP),
-        users(flags),
-        follows(flags),
+        parseUsersMode(flags),
+        parseReplicationSource(flags),
         validateStageName(flags.getOrDefault(STAGE, "")),
         member);
   }
 
-  private static Follows follows(Map<String, String> flags) {
+  private static Follows parseReplicationSource(Map<String, String> flags) {
     if (!isTrue(flags, STANDBY)) {
       return isTrue(flags, IMPORTING) ? Follows.ETCD : Follows.NONE;
     }
-    if (isTrue(flags, IMPORTING) || parseBumpRevision(flags) > 0 || users(flags) != Users.KEEP) {
+    if (isTrue(flags, IMPORTING)
+        || parseBumpRevision(flags) > 0
+        || parseUsersMode(flags) != Users.KEEP) {
       throw new ConfigRefused(
           "--standby keeps the primary's revisions and users; remove --importing and --users, and"
               + " set --bump-revision to 0.");
@@ -131,7 +133,7 @@ public record RestoreConfig(
     return Follows.PRIMARY;
   }
 
-  private static Users users(Map<String, String> flags) {
+  private static Users parseUsersMode(Map<String, String> flags) {
     try {
       return Users.valueOf(
           flags.getOrDefault(USERS, "keep").toUpperCase(Locale.ROOT).replace('-', '_'));

@@ -35,7 +35,7 @@ record Settings(Map<Flag, String> values, Set<String> ignored, List<String> warn
   }
 
   /// The value as a comma-separated list, without empty items.
-  List<String> list(Flag flag) {
+  List<String> getList(Flag flag) {
     return Stream.of(get(flag).split(",", -1)).filter(item -> !item.isEmpty()).toList();
   }
 

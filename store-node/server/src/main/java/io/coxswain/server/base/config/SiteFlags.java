@@ -17,7 +17,7 @@ final class SiteFlags {
   /// Parses the member's site. Returns the default `Site` instance if `--site` is not set.
   static Site read(Settings settings, List<URI> listenPeerUrls) {
     String name = settings.get(Flag.SITE);
-    Site.Role role = role(settings);
+    Site.Role role = parseRole(settings);
     if (name.isEmpty()) {
       if (role != Site.Role.FULL) {
         throw new ConfigRefused(
@@ -34,7 +34,7 @@ final class SiteFlags {
     return Site.newBuilder().setName(name).setRole(role).build();
   }
 
-  private static Site.Role role(Settings settings) {
+  private static Site.Role parseRole(Settings settings) {
     String word =
         settings.requireOneOf(Flag.SITE_ROLE, List.of("full", "preferred", "tie-breaker"));
     return Site.Role.valueOf(word.replace('-', '_').toUpperCase(Locale.ROOT));

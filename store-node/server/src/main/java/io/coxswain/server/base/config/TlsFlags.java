@@ -61,9 +61,9 @@ final class TlsFlags {
             && listening.stream().noneMatch(Endpoint::isTls);
     Optional<KeyPair> given =
         unusedHalfPair ? Optional.empty() : serverKeyPair(CERT_FILE, KEY_FILE);
-    Optional<SelfSigned> selfSigned = selfSigned(AUTO_TLS, given, listening);
+    Optional<SelfSigned> selfSigned = selfSignedSettings(AUTO_TLS, given, listening);
     if (selfSigned.isPresent()) {
-      return selfSigned("client", selfSigned.get());
+      return selfSignedSettings("client", selfSigned.get());
     }
     requireCertificate(
         given,
@@ -77,18 +77,18 @@ final class TlsFlags {
         given.flatMap(_ -> clientKeyPair(CLIENT_CERT_FILE, CLIENT_KEY_FILE)),
         settings.get(TRUSTED_CA_FILE),
         settings.has(TRUSTED_CA_FILE) || settings.isTrue(CLIENT_CERT_AUTH),
-        settings.list(CLIENT_CERT_ALLOWED_HOSTNAME),
-        settings.list(Flag.CLIENT_CERT_ALLOWED_CN),
+        settings.getList(CLIENT_CERT_ALLOWED_HOSTNAME),
+        settings.getList(Flag.CLIENT_CERT_ALLOWED_CN),
         settings.get(CLIENT_CRL_FILE),
-        protocols(),
+        parseProtocols(),
         settings.isTrue(Flag.CLIENT_CERT_OPTIONAL));
   }
 
   TlsSettings readPeerSettings(List<URI> listening) {
     Optional<KeyPair> given = serverKeyPair(PEER_CERT_FILE, PEER_KEY_FILE);
-    Optional<SelfSigned> selfSigned = selfSigned(PEER_AUTO_TLS, given, listening);
+    Optional<SelfSigned> selfSigned = selfSignedSettings(PEER_AUTO_TLS, given, listening);
     if (selfSigned.isPresent()) {
-      return selfSigned("peer", selfSigned.get());
+      return selfSignedSettings("peer", selfSigned.get());
     }
     requireCertificate(
         given,
@@ -96,8 +96,8 @@ final class TlsFlags {
         url ->
             "cannot listen on TLS for %s: KeyFile and CertFile are not presented"
                 .formatted(url.getRawAuthority()));
-    List<String> names = settings.list(PEER_CERT_ALLOWED_HOSTNAME);
-    List<String> commonNames = settings.list(PEER_CERT_ALLOWED_CN);
+    List<String> names = settings.getList(PEER_CERT_ALLOWED_HOSTNAME);
+    List<String> commonNames = settings.getList(PEER_CERT_ALLOWED_CN);
     if (given.isPresent() && !names.isEmpty() && !commonNames.isEmpty()) {
       throw new ConfigRefused(
           "AllowedCNs and AllowedHostnames are mutually exclusive (cns=%s, hostnames=%s)"
@@ -112,7 +112,7 @@ final class TlsFlags {
         names,
         commonNames,
         settings.get(PEER_CRL_FILE),
-        protocols());
+        parseProtocols());
   }
 
   /// @param errorMessage builds the error message from the first https URL if no certificate is given
@@ -126,7 +126,7 @@ final class TlsFlags {
 
   /// Describes the self-signed certificate to generate. Returns empty if auto-TLS is off, a
   /// certificate is given, or no URL uses TLS.
-  private Optional<SelfSigned> selfSigned(
+  private Optional<SelfSigned> selfSignedSettings(
       Flag autoTlsFlag, Optional<KeyPair> given, List<URI> listening) {
     List<String> hosts =
         listening.stream()
@@ -146,7 +146,7 @@ final class TlsFlags {
 
   /// Returns the client or peer TLS settings for a self-signed certificate. As in etcd, the other
   /// certificate flags for those connections are ignored.
-  private TlsSettings selfSigned(String side, SelfSigned selfSigned) {
+  private TlsSettings selfSignedSettings(String side, SelfSigned selfSigned) {
     String directory = "%s/fixtures/%s/".formatted(dataDir, side);
     return new TlsSettings(
         Optional.of(new KeyPair(directory + "cert.pem", directory + "key.pem")),
@@ -157,23 +157,23 @@ final class TlsFlags {
         List.of(),
         List.of(),
         "",
-        protocols());
+        parseProtocols());
   }
 
   private Optional<KeyPair> serverKeyPair(Flag certFile, Flag keyFile) {
-    return keyPair(
+    return parseKeyPair(
         certFile, keyFile, "KeyFile and CertFile must both be present[key: %s, cert: %s]");
   }
 
   private Optional<KeyPair> clientKeyPair(Flag certFile, Flag keyFile) {
-    return keyPair(
+    return parseKeyPair(
         certFile,
         keyFile,
         "ClientKeyFile and ClientCertFile must both be present or both absent: key: %s, cert: %s]");
   }
 
   /// @param errorFormat the error message format for when only one of the two files is set
-  private Optional<KeyPair> keyPair(Flag certFile, Flag keyFile, String errorFormat) {
+  private Optional<KeyPair> parseKeyPair(Flag certFile, Flag keyFile, String errorFormat) {
     String cert = settings.get(certFile);
     String key = settings.get(keyFile);
     if (cert.isEmpty() != key.isEmpty()) {
@@ -182,7 +182,7 @@ final class TlsFlags {
     return cert.isEmpty() ? Optional.empty() : Optional.of(new KeyPair(cert, key));
   }
 
-  private TlsSettings.Protocols protocols() {
+  private TlsSettings.Protocols parseProtocols() {
     int min = versionIndex(TLS_MIN_VERSION, 0);
     int max = versionIndex(TLS_MAX_VERSION, VERSIONS.size() - 1);
     if (min > max) {
@@ -190,7 +190,7 @@ final class TlsFlags {
           "min version (%s) is greater than max version (%s)"
               .formatted(VERSIONS.get(min), VERSIONS.get(max)));
     }
-    List<String> suites = settings.list(CIPHER_SUITES);
+    List<String> suites = settings.getList(CIPHER_SUITES);
     if (!suites.isEmpty() && min == VERSIONS.size() - 1) {
       throw new ConfigRefused("cipher suites cannot be configured when only TLS1.3 is enabled");
     }
@@ -209,10 +209,10 @@ final class TlsFlags {
         omitted);
   }
 
-  private int versionIndex(Flag flag, int unset) {
+  private int versionIndex(Flag flag, int defaultIndex) {
     String version = settings.get(flag);
     if (version.isEmpty()) {
-      return unset;
+      return defaultIndex;
     }
     if (!VERSIONS.contains(version)) {
       throw new ConfigRefused(

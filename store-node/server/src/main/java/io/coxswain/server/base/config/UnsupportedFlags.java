@@ -87,47 +87,49 @@ final class UnsupportedFlags {
   }
 
   private static void ignoreIrrelevantFlags(Map<String, Ignored> table) {
-    ignore(table, "WAL segments are deleted as soon as no member needs them", "max-wals");
-    ignore(
+    addIgnoredFlags(table, "WAL segments are deleted as soon as no member needs them", "max-wals");
+    addIgnoredFlags(
         table,
         "the state store is one RocksDB directory and has no snapshot files",
         "max-snapshots");
-    ignore(
+    addIgnoredFlags(
         table,
         "the state store uses RocksDB, not bbolt",
         "backend-bbolt-freelist-type",
         "backend-batch-interval",
         "backend-batch-limit",
         "bootstrap-defrag-threshold-megabytes");
-    ignore(
+    addIgnoredFlags(
         table,
         "compaction adapts to the write rate automatically",
         "compaction-batch-limit",
         "compaction-sleep-interval");
-    ignore(table, "there is no v2 store", "v2-deprecation");
-    ignore(table, "only one log encoder exists", "logger");
-    ignore(table, "peers communicate over gRPC streams", "raft-read-timeout", "raft-write-timeout");
-    ignore(
+    addIgnoredFlags(table, "there is no v2 store", "v2-deprecation");
+    addIgnoredFlags(table, "only one log encoder exists", "logger");
+    addIgnoredFlags(
+        table, "peers communicate over gRPC streams", "raft-read-timeout", "raft-write-timeout");
+    addIgnoredFlags(
         table,
         "a new cluster elects at once; a restarted member waits for a full election timeout",
         "initial-election-tick-advance");
-    ignore(table, "memory is not locked; run without swap", "memory-mlock");
-    ignore(
+    addIgnoredFlags(table, "memory is not locked; run without swap", "memory-mlock");
+    addIgnoredFlags(
         table,
         "a port can be rebound immediately and is not shared between processes",
         "socket-reuse-port",
         "socket-reuse-address",
         "socket-options");
-    ignore(table, "there is no earlier version to downgrade to", "downgrade-check-time");
-    ignore(
+    addIgnoredFlags(table, "there is no earlier version to downgrade to", "downgrade-check-time");
+    addIgnoredFlags(
         table,
         "slow requests are logged by --warning-apply-duration",
         "warning-unary-request-duration");
-    ignore(table, "pprof is specific to Go; use jcmd and Java Flight Recorder", "enable-pprof");
+    addIgnoredFlags(
+        table, "pprof is specific to Go; use jcmd and Java Flight Recorder", "enable-pprof");
   }
 
   private static void ignoreTracingFlags(Map<String, Ignored> table) {
-    ignore(
+    addIgnoredFlags(
         table,
         "tracing is not implemented",
         "distributed-tracing-address",
@@ -137,8 +139,8 @@ final class UnsupportedFlags {
   }
 
   private static void ignoreFixedBehaviourFlags(Map<String, Ignored> table) {
-    ignore(table, "etcd also ignores it", REMOVED_LONG_AGO.toArray(String[]::new));
-    ignore(table, "etcd also ignores it; did you mean --config-file?", "config");
+    addIgnoredFlags(table, "etcd also ignores it", REMOVED_LONG_AGO.toArray(String[]::new));
+    addIgnoredFlags(table, "etcd also ignores it; did you mean --config-file?", "config");
     ignoreUnlessSetTo(table, "it is a command, not a setting", "version", "false");
     table.put("pre-vote", new Ignored("pre-vote is always on", List.of("true")));
     table.put(
@@ -147,7 +149,7 @@ final class UnsupportedFlags {
   }
 
   private static void addSecurityFlags(Map<String, Ignored> table) {
-    ignore(
+    addIgnoredFlags(
         table,
         "a peer's certificate is not checked against its source address",
         "peer-skip-client-san-verification");
@@ -158,8 +160,8 @@ final class UnsupportedFlags {
       ignoreUnlessSetTo(table, "v2 discovery is not implemented", key, "");
     }
     ignoreUnlessSetTo(table, "it is a section of the configuration file", "discovery-config", "");
-    ignore(table, "there is no v2 proxy", "discovery-fallback");
-    ignore(
+    addIgnoredFlags(table, "there is no v2 proxy", "discovery-fallback");
+    addIgnoredFlags(
         table,
         "discovery polls with short requests",
         "discovery-keepalive-time",
@@ -171,7 +173,7 @@ final class UnsupportedFlags {
   private static void addV2Flags(Map<String, Ignored> table) {
     ignoreUnlessSetTo(table, "the v2 API is not served", "enable-v2", "false");
     ignoreUnlessSetTo(table, "there is no v2 proxy", "proxy", "off", "");
-    ignore(
+    addIgnoredFlags(
         table,
         "there is no v2 proxy",
         "proxy-dial-timeout",
@@ -181,7 +183,7 @@ final class UnsupportedFlags {
         "proxy-write-timeout");
   }
 
-  private static void ignore(Map<String, Ignored> table, String why, String... keys) {
+  private static void addIgnoredFlags(Map<String, Ignored> table, String why, String... keys) {
     for (String key : keys) {
       table.put(key, new Ignored(why, List.of()));
     }

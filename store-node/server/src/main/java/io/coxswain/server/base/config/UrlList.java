@@ -35,11 +35,11 @@ final class UrlList {
   }
 
   /// Like [#parse], but for listen URLs, whose host must be an IP address or localhost.
-  static List<URI> parseBindable(Flag flag, String text) {
+  static List<URI> parseListenUrls(Flag flag, String text) {
     List<URI> urls = parse(flag, text);
     for (URI url : urls) {
       if (Endpoint.socketFile(url).isEmpty()
-          && !Endpoint.of(url).map(Endpoint::host).filter(UrlList::isAddress).isPresent()) {
+          && !Endpoint.of(url).map(Endpoint::host).filter(UrlList::isIpOrLocalhost).isPresent()) {
         throw new ConfigRefused(
             "expected IP in URL for binding (%s), given by %s".formatted(url, flag.option()));
       }
@@ -47,7 +47,7 @@ final class UrlList {
     return urls;
   }
 
-  private static boolean isAddress(String host) {
+  private static boolean isIpOrLocalhost(String host) {
     return ADDRESS.matcher(host).matches();
   }
 

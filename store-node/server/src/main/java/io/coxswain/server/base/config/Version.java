@@ -26,7 +26,7 @@ public final class Version {
   /// The output of `--version`. The etcd line comes first, because tools parse it.
   ///
   /// @param etcdApi the etcd version whose API the store implements
-  public static String text(String etcdApi) {
+  public static String formatVersionOutput(String etcdApi) {
     return "etcd Version: %s%nCoxswain Store Version: %s%n".formatted(etcdApi, current());
   }
 }

@@ -104,7 +104,7 @@ final class YamlText {
     Map<String, YamlValue> own = new LinkedHashMap<>();
     for (NodeTuple entry : node.getValue()) {
       if (entry.getKeyNode().getTag().equals(Tag.MERGE)) {
-        merge(convertWithinLimits(entry.getValueNode()), merged);
+        applyMergeKey(convertWithinLimits(entry.getValueNode()), merged);
       } else {
         own.put(
             convertWithinLimits(entry.getKeyNode()).text(),
@@ -116,8 +116,9 @@ final class YamlText {
   }
 
   /// If several merged sections have the same key, the first one wins.
-  private static void merge(YamlValue named, Map<String, YamlValue> into) {
-    List<YamlValue> sections = named instanceof Sequence several ? several.items() : List.of(named);
+  private static void applyMergeKey(YamlValue source, Map<String, YamlValue> into) {
+    List<YamlValue> sections =
+        source instanceof Sequence several ? several.items() : List.of(source);
     for (YamlValue each : sections) {
       if (!(each instanceof Section section)) {
         throw new YAMLException("the merge key << accepts only sections");

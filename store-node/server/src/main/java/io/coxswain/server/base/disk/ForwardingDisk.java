@@ -62,8 +62,8 @@ abstract class ForwardingDisk implements Disk {
   }
 
   @Override
-  public final List<Attachment> attachments(String path) throws IOException {
-    return disk.attachments(path);
+  public final List<Attachment> listMountsAndLinks(String path) throws IOException {
+    return disk.listMountsAndLinks(path);
   }
 
   @Override

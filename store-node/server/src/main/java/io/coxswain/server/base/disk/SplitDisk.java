@@ -88,18 +88,18 @@ public final class SplitDisk implements Disk {
   }
 
   @Override
-  public List<Attachment> attachments(String path) throws IOException {
+  public List<Attachment> listMountsAndLinks(String path) throws IOException {
     List<Attachment> all = new ArrayList<>();
     if (isOnWalDisk(path)) {
-      for (Attachment found : log.attachments(pathOnDisk(path))) {
+      for (Attachment found : log.listMountsAndLinks(pathOnDisk(path))) {
         all.add(new Attachment(BELOW_MEMBER + found.path(), found.location(), found.link()));
       }
       return all;
     }
-    all.addAll(data.attachments(path));
+    all.addAll(data.listMountsAndLinks(path));
     if (path.equals(DataLayout.MEMBER)) {
       for (String name : namesOnWalDisk()) {
-        all.addAll(attachments(BELOW_MEMBER + name));
+        all.addAll(listMountsAndLinks(BELOW_MEMBER + name));
       }
     }
     return all;

@@ -15,7 +15,7 @@ public final class NegotiationEvent {
   private ProtocolNegotiationEvent held = InternalProtocolNegotiationEvent.getDefault();
 
   /// Holds back gRPC's protocol negotiation event, and passes any other event to the next handler.
-  public void holdOrPass(ChannelHandlerContext context, Object event) {
+  public void holdIfNegotiationEvent(ChannelHandlerContext context, Object event) {
     if (event instanceof ProtocolNegotiationEvent negotiation) {
       held = negotiation;
     } else {
@@ -29,7 +29,7 @@ public final class NegotiationEvent {
   }
 
   /// Passes the event on with the TLS session, from which calls get the peer's certificate.
-  public void fireSecured(ChannelHandlerContext context, SSLSession session) {
+  public void fireWithTlsSession(ChannelHandlerContext context, SSLSession session) {
     Attributes attributes =
         InternalProtocolNegotiationEvent.getAttributes(held).toBuilder()
             .set(GrpcAttributes.ATTR_SECURITY_LEVEL, SecurityLevel.PRIVACY_AND_INTEGRITY)

@@ -53,7 +53,7 @@ public record KeyRange(ByteString from, Optional<ByteString> to) {
   }
 
   /// Returns the part of this range after `key`, which must be in the range.
-  public KeyRange after(byte[] key) {
+  public KeyRange startingAfter(byte[] key) {
     return startingAt(Arrays.copyOf(key, key.length + 1));
   }
 
@@ -68,12 +68,12 @@ public record KeyRange(ByteString from, Optional<ByteString> to) {
   }
 
   /// A copy of the first key.
-  public byte[] fromBytes() {
+  public byte[] startKeyBytes() {
     return from.toByteArray();
   }
 
   /// A copy of the end, or null if the range has no end.
-  public byte @Nullable [] toBytes() {
+  public byte @Nullable [] endKeyBytes() {
     return to.isPresent() ? to.get().toByteArray() : null;
   }
 

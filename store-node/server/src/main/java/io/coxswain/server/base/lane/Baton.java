@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /// | `NOBODY` | [#tryPassToLaneThread()], [#tryAcquireForLaneThread()] | `THREAD` |
 /// | `NOBODY` | [#tryReserve()] | `PROMISED` |
 /// | `NOBODY` | [#tryAcquire()] | `GUEST` |
-/// | `PROMISED` | [#claimReserved()], [#tryAcquire()] | `GUEST` |
+/// | `PROMISED` | [#tryAcquireReserved()], [#tryAcquire()] | `GUEST` |
 /// | `PROMISED` | [#tryAcquireForLaneThread()] | `THREAD` |
 /// | `GUEST` | [#release()] | `NOBODY` |
 /// | `GUEST` | [#tryAcquireForLaneThread()] | `GUEST_WITH_THREAD_WAITING` |
@@ -63,7 +63,7 @@ final class Baton {
   }
 
   /// Reserves the right to run the lane, if it is free. The caller must then call
-  /// [#claimReserved()] soon. Until then, other producers only need to queue their non-urgent
+  /// [#tryAcquireReserved()] soon. Until then, other producers only need to queue their non-urgent
   /// events.
   boolean tryReserve() {
     return transition(Holder.NOBODY, Holder.PROMISED);
@@ -71,13 +71,13 @@ final class Baton {
 
   /// Takes the reservation that any thread made with [#tryReserve()], so that the calling producer
   /// thread can run the lane. Returns false if there is none, as when another thread took it first.
-  boolean claimReserved() {
+  boolean tryAcquireReserved() {
     return transition(Holder.PROMISED, Holder.GUEST);
   }
 
   /// Lets the calling producer thread run the lane. Returns false if another thread is running it.
   boolean tryAcquire() {
-    return transition(Holder.NOBODY, Holder.GUEST) || claimReserved();
+    return transition(Holder.NOBODY, Holder.GUEST) || tryAcquireReserved();
   }
 
   /// Releases the right to run the lane after a producer thread has run it.

@@ -60,7 +60,7 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
 
   @Override
   public boolean offer(E event) {
-    if (!put(ordinary, event)) {
+    if (!enqueueUnlessStopped(ordinary, event)) {
       return false;
     }
     if (!lane.runsOnCallerThread()) {
@@ -74,7 +74,7 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
   @Override
   public boolean offerDeferred(E event) {
     hasDeferred = true;
-    if (!put(ordinary, event)) {
+    if (!enqueueUnlessStopped(ordinary, event)) {
       return false;
     }
     // No wake-up is lost, because the thread checks the queue again after it sets wakeAtNanos.
@@ -86,7 +86,7 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
 
   @Override
   public boolean offerUrgent(E event) {
-    if (!put(urgent, event)) {
+    if (!enqueueUnlessStopped(urgent, event)) {
       return false;
     }
     if (!lane.runsOnCallerThread()) {
@@ -127,7 +127,7 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
     }
   }
 
-  private boolean put(BoundedQueue<E> queue, E event) {
+  private boolean enqueueUnlessStopped(BoundedQueue<E> queue, E event) {
     return !stopped && queue.offer(event);
   }
 
@@ -138,13 +138,13 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
   }
 
   private void runReservedTurn() {
-    if (baton.claimReserved()) {
+    if (baton.tryAcquireReserved()) {
       runTurnOnCaller();
     }
   }
 
   private void runTurnOnCaller() {
-    runOrStop(this::runTurn);
+    runAndStopOnFailure(this::runTurn);
     boolean due = stopped || isEarlierDeadline(lane.nextDeadlineNanos(), wakeAtNanos);
     if (baton.release()) {
       LockSupport.unpark(thread);
@@ -153,12 +153,12 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
     }
   }
 
-  private static boolean isEarlierDeadline(long deadline, long than) {
-    return deadline != Long.MAX_VALUE && (than == Long.MAX_VALUE || deadline - than < 0);
+  private static boolean isEarlierDeadline(long deadline, long other) {
+    return deadline != Long.MAX_VALUE && (other == Long.MAX_VALUE || deadline - other < 0);
   }
 
   private void run() {
-    runOrStop(() -> {
+    runAndStopOnFailure(() -> {
       while (!stopped) {
         runTurn();
         sleepUntil(lane.nextDeadlineNanos());
@@ -169,7 +169,7 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
     });
   }
 
-  private void runOrStop(Runnable turns) {
+  private void runAndStopOnFailure(Runnable turns) {
     try {
       turns.run();
     } catch (Throwable thrown) {

@@ -68,7 +68,7 @@ public final class Metrics implements AutoCloseable {
         yield point::inc;
       }
       case COUNTER_WITHOUT_SUFFIX -> unsuffixed.counter(metric, List.of(labelValues));
-      default -> throw wrongType(metric, "counted");
+      default -> throw wrongTypeError(metric, "counted");
     };
   }
 
@@ -99,7 +99,7 @@ public final class Metrics implements AutoCloseable {
       unsuffixed.registerCallback(metric, supplier);
       return;
     }
-    List<Sample> samples = computed.computeIfAbsent(metric, this::registerComputed);
+    List<Sample> samples = computed.computeIfAbsent(metric, this::registerCallbackFamily);
     samples.add(scrape ->
         supplier
             .get()
@@ -111,7 +111,7 @@ public final class Metrics implements AutoCloseable {
   public synchronized DoubleConsumer histogram(MetricFamily metric, String... labelValues) {
     checkLabels(metric, labelValues);
     if (!metric.spec().type().isHistogram()) {
-      throw wrongType(metric, "observed");
+      throw wrongTypeError(metric, "observed");
     }
     var point =
         histograms.computeIfAbsent(metric, this::registerHistogram).labelValues(labelValues);
@@ -120,8 +120,8 @@ public final class Metrics implements AutoCloseable {
 
   /// Registers the JVM and process metrics. This takes tens of milliseconds, so call it where it
   /// does not delay readiness.
-  public synchronized void bindProcess() {
-    new ProcessFigures().bindTo(this);
+  public synchronized void registerProcessMetrics() {
+    new EtcdProcessMetrics().bindTo(this);
     var meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT, registry, Clock.SYSTEM);
     whenClosed.add(meters::close);
     new JvmMemoryMetrics().bindTo(meters);
@@ -169,7 +169,7 @@ public final class Metrics implements AutoCloseable {
         .register(registry);
   }
 
-  private List<Sample> registerComputed(MetricFamily metric) {
+  private List<Sample> registerCallbackFamily(MetricFamily metric) {
     List<Sample> samples = new CopyOnWriteArrayList<>();
     switch (metric.spec().type()) {
       case COUNTER ->
@@ -186,7 +186,7 @@ public final class Metrics implements AutoCloseable {
               .labelNames(labelNames(metric))
               .callback(callback -> samples.forEach(sample -> sample.collect(callback::call)))
               .register(registry);
-      default -> throw wrongType(metric, "computed");
+      default -> throw wrongTypeError(metric, "computed");
     }
     return samples;
   }
@@ -203,7 +203,7 @@ public final class Metrics implements AutoCloseable {
     }
   }
 
-  private static IllegalArgumentException wrongType(MetricFamily metric, String how) {
+  private static IllegalArgumentException wrongTypeError(MetricFamily metric, String how) {
     return new IllegalArgumentException(
         "%s is a %s and cannot be %s".formatted(metric.spec().name(), metric.spec().type(), how));
   }

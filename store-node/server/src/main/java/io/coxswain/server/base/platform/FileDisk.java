@@ -170,8 +170,8 @@ public final class FileDisk implements Disk {
   }
 
   @Override
-  public List<Attachment> attachments(String path) throws IOException {
-    return Attachments.find(root, resolve(path));
+  public List<Attachment> listMountsAndLinks(String path) throws IOException {
+    return MountAndLinkFinder.find(root, resolve(path));
   }
 
   @Override

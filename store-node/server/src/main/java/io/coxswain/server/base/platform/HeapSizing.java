@@ -15,8 +15,10 @@ public enum HeapSizing {
 
   private static final String MIN_FREE = "MinHeapFreeRatio";
   private static final String MAX_FREE = "MaxHeapFreeRatio";
-  private static final String CONFIGURED_MIN = Jvm.options().getVMOption(MIN_FREE).getValue();
-  private static final String CONFIGURED_MAX = Jvm.options().getVMOption(MAX_FREE).getValue();
+  private static final String CONFIGURED_MIN =
+      Jvm.diagnosticBean().getVMOption(MIN_FREE).getValue();
+  private static final String CONFIGURED_MAX =
+      Jvm.diagnosticBean().getVMOption(MAX_FREE).getValue();
   private static final Set<HeapSizing> ACTIVE = EnumSet.noneOf(HeapSizing.class);
 
   /// The heap size below which [#ROOMY] sets a high `MinHeapFreeRatio`. G1 counts garbage as used
@@ -45,8 +47,8 @@ public enum HeapSizing {
   /// Sets both free-heap ratios. The minimum is set to 0 first, because the JVM rejects a minimum
   /// above the maximum.
   private static void setFreePercent(String min, String max) {
-    Jvm.options().setVMOption(MIN_FREE, "0");
-    Jvm.options().setVMOption(MAX_FREE, max);
-    Jvm.options().setVMOption(MIN_FREE, min);
+    Jvm.diagnosticBean().setVMOption(MIN_FREE, "0");
+    Jvm.diagnosticBean().setVMOption(MAX_FREE, max);
+    Jvm.diagnosticBean().setVMOption(MIN_FREE, min);
   }
 }

@@ -21,7 +21,7 @@ public final class Jvm {
 
   /// Whether the optimizing compiler is enabled.
   public static boolean usesC2() {
-    return options().getVMOption("TieredStopAtLevel").getValue().equals("4");
+    return diagnosticBean().getVMOption("TieredStopAtLevel").getValue().equals("4");
   }
 
   /// The CPU time of all threads, including the compilers.
@@ -46,9 +46,9 @@ public final class Jvm {
   }
 
   private static void overrideOption(String option, String value, Resources restore) {
-    String before = options().getVMOption(option).getValue();
-    options().setVMOption(option, value);
-    restore.onClose(() -> options().setVMOption(option, before));
+    String before = diagnosticBean().getVMOption(option).getValue();
+    diagnosticBean().setVMOption(option, value);
+    restore.onClose(() -> diagnosticBean().setVMOption(option, before));
   }
 
   /// Calls `malloc_trim` if it exists, which it does only in glibc.
@@ -71,7 +71,7 @@ public final class Jvm {
     }
   }
 
-  static HotSpotDiagnosticMXBean options() {
+  static HotSpotDiagnosticMXBean diagnosticBean() {
     return ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
   }
 

@@ -22,22 +22,22 @@ public final class OwnProcessFilter extends ChannelInboundHandlerAdapter {
 
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
-    if (holdsOtherEnd(context.channel())) {
+    if (isFromThisProcess(context.channel())) {
       context.pipeline().replace(this, null, next);
     } else {
       var _ = context.close();
     }
   }
 
-  private static boolean holdsOtherEnd(Channel accepted) {
+  private static boolean isFromThisProcess(Channel accepted) {
     try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
-      return descriptors.anyMatch(descriptor -> isOtherEnd(descriptor, accepted));
+      return descriptors.anyMatch(descriptor -> isClientSocketOf(descriptor, accepted));
     } catch (IOException unknown) {
       return false;
     }
   }
 
-  private static boolean isOtherEnd(Path descriptor, Channel accepted) {
+  private static boolean isClientSocketOf(Path descriptor, Channel accepted) {
     try {
       if (!Files.readSymbolicLink(descriptor).toString().startsWith("socket:")) {
         return false;

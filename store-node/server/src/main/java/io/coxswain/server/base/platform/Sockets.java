@@ -58,7 +58,7 @@ public final class Sockets {
 
   /// Returns the `SO_KEEPALIVE` value for connections to an address. It is null (unset) for a unix
   /// socket, because Netty would otherwise log a warning for each connection.
-  public static @Nullable Boolean keepAlive(SocketAddress address) {
+  public static @Nullable Boolean keepAliveOption(SocketAddress address) {
     return address instanceof DomainSocketAddress ? null : Boolean.TRUE;
   }
 

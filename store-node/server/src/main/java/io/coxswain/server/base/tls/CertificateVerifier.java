@@ -5,7 +5,7 @@ import io.coxswain.certificates.HostNames;
 import io.coxswain.server.base.config.TlsSettings;
 import io.coxswain.server.base.tls.HandshakeFailure.Kind;
 import io.coxswain.server.base.tls.HandshakeFailure.Rejection;
-import io.coxswain.server.base.tls.RejectionCauses.Usage;
+import io.coxswain.server.base.tls.PresentedChain.Usage;
 import io.coxswain.server.base.world.Clock;
 import java.io.IOException;
 import java.net.Socket;
@@ -29,7 +29,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 final class CertificateVerifier extends X509ExtendedTrustManager {
   private final TlsSide side;
   private final TlsSettings settings;
-  private final Authorities authorities;
+  private final TrustedCas authorities;
   private final Optional<X509ExtendedTrustManager> jdk;
   private final Optional<X509CRL> revoked;
   private final Clock clock;
@@ -42,7 +42,7 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
   CertificateVerifier(
       TlsSide side,
       TlsSettings settings,
-      Authorities authorities,
+      TrustedCas authorities,
       Optional<X509CRL> revoked,
       Clock clock,
       Consumer<X509Certificate> onVerified)
@@ -62,23 +62,22 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
     // Do not pass the engine: the JDK would then limit the CAs' signature algorithms to those that
     // BoringSSL offers.
     X509Certificate[] lenient = LenientLeaf.replaceIn(chain);
-    verify(
-        rejectionCausesFor(chain, Usage.CLIENT), jdk -> jdk.checkClientTrusted(lenient, authType));
+    verify(toPresentedChain(chain, Usage.CLIENT), jdk -> jdk.checkClientTrusted(lenient, authType));
   }
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
       throws CertificateException {
-    RejectionCauses causes = rejectionCausesFor(chain, Usage.SERVER);
+    PresentedChain presented = toPresentedChain(chain, Usage.SERVER);
     verify(
-        causes,
+        presented,
         jdk -> {
           // Without the engine, the JDK skips the host name check.
           jdk.checkServerTrusted(LenientLeaf.replaceIn(chain), authType);
           String host = engine.getPeerHost().replaceFirst("\\.$", "");
           if (!HostNames.coversHost(chain[0], host)
               && !isTrustedByCommonName(jdk, chain, authType, engine)) {
-            throw new Rejection(causes.hostNameFailure(host));
+            throw new Rejection(presented.hostNameFailure(host));
           }
         });
   }
@@ -95,12 +94,12 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
     }
   }
 
-  private RejectionCauses rejectionCausesFor(X509Certificate[] chain, Usage usage) {
-    return new RejectionCauses(
+  private PresentedChain toPresentedChain(X509Certificate[] chain, Usage usage) {
+    return new PresentedChain(
         side, authorities, List.of(chain), usage, Instant.ofEpochMilli(clock.wallMillis()));
   }
 
-  private void verify(RejectionCauses causes, Check check) throws CertificateException {
+  private void verify(PresentedChain presented, Check check) throws CertificateException {
     // Self-signed certificates have no common CA, so they cannot be verified.
     if (settings.selfSigned().isPresent()) {
       return;
@@ -110,22 +109,22 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
     } catch (Rejection explained) {
       throw explained;
     } catch (CertificateException rejected) {
-      throw new Rejection(causes.explain(rejected), rejected);
+      throw new Rejection(presented.explainRejection(rejected), rejected);
     }
-    IssuerRules.check(causes);
-    requireNotRevoked(causes);
-    requireAllowedName(causes);
-    onVerified.accept(causes.chain().getFirst());
+    IssuerRules.check(presented);
+    requireNotRevoked(presented);
+    requireAllowedName(presented);
+    onVerified.accept(presented.chain().getFirst());
   }
 
   /// Like etcd, matches only serial numbers and ignores who signed the revocation list.
-  private void requireNotRevoked(RejectionCauses causes) throws Rejection {
-    for (X509Certificate certificate : causes.chain()) {
+  private void requireNotRevoked(PresentedChain presented) throws Rejection {
+    for (X509Certificate certificate : presented.chain()) {
       if (revoked.map(X509CRL::getRevokedCertificates).stream()
           .flatMap(entries -> entries.stream())
           .anyMatch(entry -> entry.getSerialNumber().equals(certificate.getSerialNumber()))) {
         throw new Rejection(
-            causes.failure(
+            presented.failure(
                 Kind.REVOKED,
                 "the certificate %x is revoked in %s"
                     .formatted(certificate.getSerialNumber(), side.crlFlag()),
@@ -134,15 +133,15 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
     }
   }
 
-  private void requireAllowedName(RejectionCauses causes) throws Rejection {
-    X509Certificate leaf = causes.chain().getFirst();
+  private void requireAllowedName(PresentedChain presented) throws Rejection {
+    X509Certificate leaf = presented.chain().getFirst();
     List<String> names = settings.allowedNames();
     if (!names.isEmpty()
         && names.stream()
             .noneMatch(
                 name -> HostNames.coversDnsName(leaf, name) || HostNames.coversHost(leaf, name))) {
       throw new Rejection(
-          causes.failure(
+          presented.failure(
               Kind.NOT_ALLOWED,
               "the certificate has none of the names %s; its SANs are %s"
                   .formatted(names, HostNames.listAll(leaf)),
@@ -151,7 +150,7 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
     List<String> commonNames = settings.allowedCommonNames();
     if (!commonNames.isEmpty() && CommonName.of(leaf).filter(commonNames::contains).isEmpty()) {
       throw new Rejection(
-          causes.failure(
+          presented.failure(
               Kind.NOT_ALLOWED,
               "the certificate has none of the common names " + commonNames,
               "issue it for one of them, or change " + side.allowedCommonNamesFlag()));

@@ -89,8 +89,8 @@ record HandshakeFailure(
             cause -> cause instanceof SSLException && !(cause instanceof SslClosedEngineException));
   }
 
-  /// @param own the certificate that this member presents on the connection
-  static HandshakeFailure of(Throwable failure, X509Certificate own) {
+  /// @param ownCertificate the certificate that this member presents on the connection
+  static HandshakeFailure of(Throwable failure, X509Certificate ownCertificate) {
     List<Throwable> causes = Throwables.getCausalChain(failure);
     for (Throwable cause : causes) {
       if (cause instanceof Rejection rejection) {
@@ -107,12 +107,12 @@ record HandshakeFailure(
       case SslHandshakeTimeoutException _ ->
           withoutCertificate(
               Kind.ABORTED, "the TLS handshake timed out", "check the network and the CPU");
-      case ClosedChannelException _ -> closedByPeer(own);
-      default -> fromMessage(Objects.requireNonNullElse(root.getMessage(), ""), own);
+      case ClosedChannelException _ -> closedByPeer(ownCertificate);
+      default -> fromMessage(Objects.requireNonNullElse(root.getMessage(), ""), ownCertificate);
     };
   }
 
-  private static HandshakeFailure fromMessage(String message, X509Certificate own) {
+  private static HandshakeFailure fromMessage(String message, X509Certificate ownCertificate) {
     String text = message.toLowerCase(Locale.ROOT);
     Matcher alert = ALERT.matcher(text);
     if (NO_CERTIFICATE.matcher(text).find()) {
@@ -132,13 +132,13 @@ record HandshakeFailure(
     if (alert.find()) {
       return new HandshakeFailure(
           Kind.REJECTED_BY_OTHER_SIDE,
-          Optional.of(own),
+          Optional.of(ownCertificate),
           "the other side sent the alert %s, usually because it rejects this member's certificate"
               .formatted(alert.group(1)),
-          ownCertificateRemedy(own));
+          ownCertificateRemedy(ownCertificate));
     }
     return text.isEmpty() || text.contains("reset by peer")
-        ? closedByPeer(own)
+        ? closedByPeer(ownCertificate)
         : withoutCertificate(
             Kind.PROTOCOL,
             "the TLS handshake failed: " + stripBoringSslPrefix(message),
@@ -147,20 +147,20 @@ record HandshakeFailure(
 
   /// Describes a handshake in which the other side closed the connection. Some clients do that
   /// instead of sending an alert when they reject a certificate.
-  private static HandshakeFailure closedByPeer(X509Certificate own) {
+  private static HandshakeFailure closedByPeer(X509Certificate ownCertificate) {
     return new HandshakeFailure(
         Kind.ABORTED,
-        Optional.of(own),
+        Optional.of(ownCertificate),
         "the other side closed the connection during the TLS handshake",
-        ownCertificateRemedy(own));
+        ownCertificateRemedy(ownCertificate));
   }
 
-  private static String ownCertificateRemedy(X509Certificate own) {
+  private static String ownCertificateRemedy(X509Certificate ownCertificate) {
     return "see the other side's log; this member's certificate is issued by %s for the names %s, and valid until %s"
         .formatted(
-            own.getIssuerX500Principal().getName(),
-            HostNames.listAll(own),
-            own.getNotAfter().toInstant());
+            ownCertificate.getIssuerX500Principal().getName(),
+            HostNames.listAll(ownCertificate),
+            ownCertificate.getNotAfter().toInstant());
   }
 
   /// Removes the codes that precede a BoringSSL message, as in `error:100000b8:SSL
@@ -175,7 +175,7 @@ record HandshakeFailure(
 
   /// Whether the failure could come from a client key type that BoringSSL does not offer. Such a
   /// client sends an alert, presents no certificate, or presents its certificate anyway.
-  boolean suggestsOtherKeyType() {
+  boolean mayBeUnsupportedKeyType() {
     return switch (kind) {
       case NO_CERTIFICATE, NO_AGREEMENT, REJECTED_BY_OTHER_SIDE, PROTOCOL -> true;
       default -> false;

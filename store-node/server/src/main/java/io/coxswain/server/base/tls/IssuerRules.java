@@ -30,7 +30,7 @@ final class IssuerRules {
   private IssuerRules() {}
 
   /// @param presented a chain that the JDK has accepted
-  static void check(RejectionCauses presented) throws Rejection {
+  static void check(PresentedChain presented) throws Rejection {
     X509Certificate leaf = presented.chain().getFirst();
     try {
       List<X509Certificate> path =
@@ -51,7 +51,7 @@ final class IssuerRules {
   }
 
   /// Builds the path from the leaf to the trusted CA, inclusive.
-  private static List<X509Certificate> pathToRoot(RejectionCauses presented)
+  private static List<X509Certificate> pathToRoot(PresentedChain presented)
       throws GeneralSecurityException {
     X509CertSelector leaf = new X509CertSelector();
     X509Certificate[] chain =
@@ -74,7 +74,7 @@ final class IssuerRules {
     return path;
   }
 
-  private static void requireUsage(RejectionCauses presented, List<X509Certificate> path)
+  private static void requireUsage(PresentedChain presented, List<X509Certificate> path)
       throws Rejection {
     // The JDK also accepts the usages of server-gated cryptography in place of serverAuth.
     if (!presented.usage().isAllowedBy(path.getFirst())) {
@@ -92,7 +92,7 @@ final class IssuerRules {
     }
   }
 
-  private static void requireNoSha1(RejectionCauses presented, List<X509Certificate> signed)
+  private static void requireNoSha1(PresentedChain presented, List<X509Certificate> signed)
       throws Rejection {
     if (signed.stream().anyMatch(one -> one.getSigAlgName().startsWith("SHA1with"))) {
       throw invalidChainError(
@@ -100,7 +100,7 @@ final class IssuerRules {
     }
   }
 
-  private static void requireRootConstraints(RejectionCauses presented, List<X509Certificate> path)
+  private static void requireRootConstraints(PresentedChain presented, List<X509Certificate> path)
       throws GeneralSecurityException, IOException, NameConstraintValidatorException {
     X509Certificate root = path.getLast();
     int intermediates = path.size() - 2;
@@ -149,7 +149,7 @@ final class IssuerRules {
     return names;
   }
 
-  private static Rejection invalidChainError(RejectionCauses presented, String reason) {
+  private static Rejection invalidChainError(PresentedChain presented, String reason) {
     return new Rejection(presented.failure(Kind.INVALID, reason, "issue the certificate again"));
   }
 }

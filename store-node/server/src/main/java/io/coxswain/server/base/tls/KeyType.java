@@ -41,7 +41,7 @@ enum KeyType {
 
   /// Whether the key requires the JDK's TLS. Netty's BoringSSL does not offer P-521 or Ed25519 in a
   /// handshake, and has no setting to enable them.
-  static boolean needsJdk(X509Certificate certificate) {
+  static boolean needsJdkProvider(X509Certificate certificate) {
     return of(certificate).filter(type -> type == P521 || type == ED25519).isPresent();
   }
 

@@ -26,7 +26,7 @@ record NettyContexts(
   private static final String KEY_STORE_TYPE = "JKS";
 
   static NettyContexts of(
-      SslProvider provider, TlsSettings settings, Material material, CertificateVerifier trust)
+      SslProvider provider, TlsSettings settings, TlsMaterial material, CertificateVerifier trust)
       throws SSLException {
     SslContextBuilder accepting =
         serverBuilder(
@@ -50,7 +50,7 @@ record NettyContexts(
   }
 
   private static SslContextBuilder serverBuilder(
-      TlsSettings settings, Material material, CertificateVerifier trust, String... protocols) {
+      TlsSettings settings, TlsMaterial material, CertificateVerifier trust, String... protocols) {
     return SslContextBuilder.forServer(material.own().key(), material.own().chain())
         .trustManager(trust)
         .clientAuth(clientAuth(settings))

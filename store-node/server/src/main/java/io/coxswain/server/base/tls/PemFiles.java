@@ -16,17 +16,17 @@ import java.util.List;
 /// Reads certificates, keys and revocation lists in the file formats that Go programs use.
 public record PemFiles(HostFiles files) {
   /// All certificates of a file, in their order.
-  public List<X509Certificate> certificates(String path) throws IOException {
+  public List<X509Certificate> readCertificates(String path) throws IOException {
     return read(path).certificates();
   }
 
   /// The first key of a file.
-  public PrivateKey key(String path) throws IOException {
+  public PrivateKey readPrivateKey(String path) throws IOException {
     return read(path).privateKey();
   }
 
   /// The first public key of a file, alone or in a certificate.
-  public PublicKey publicKey(String path) throws IOException {
+  public PublicKey readPublicKey(String path) throws IOException {
     return read(path).publicKey();
   }
 

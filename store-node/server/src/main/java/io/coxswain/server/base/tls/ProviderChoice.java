@@ -27,24 +27,24 @@ final class ProviderChoice {
     this.failedHosts = new RecentKeys(clock, JDK_FALLBACK_DURATION, HOSTS_MAX);
   }
 
-  SslProvider forOutgoing(Material material) {
-    return OpenSsl.isAvailable() && !keySeen && !material.needsJdk()
+  SslProvider forOutgoing(TlsMaterial material) {
+    return OpenSsl.isAvailable() && !keySeen && !material.needsJdkProvider()
         ? SslProvider.OPENSSL
         : SslProvider.JDK;
   }
 
-  SslProvider forIncoming(Material material, String host) {
+  SslProvider forIncoming(TlsMaterial material, String host) {
     return failedHosts.contains(host) ? SslProvider.JDK : forOutgoing(material);
   }
 
   void onHandshakeFailed(String host, HandshakeFailure failure) {
-    if (failure.suggestsOtherKeyType()) {
+    if (failure.mayBeUnsupportedKeyType()) {
       var _ = failedHosts.add(host);
     }
   }
 
   void onVerified(X509Certificate leaf) {
-    if (KeyType.needsJdk(leaf) || lacksSignatureUsage(leaf)) {
+    if (KeyType.needsJdkProvider(leaf) || lacksSignatureUsage(leaf)) {
       keySeen = true;
     }
   }

@@ -30,9 +30,9 @@ public final class SelfSignedFiles {
   }
 
   /// Creates the certificate and key files unless both exist.
-  public void createIfMissing(KeyPair wanted, SelfSigned settings) throws IOException {
-    String cert = relativeToDataDir(wanted.certFile());
-    String key = relativeToDataDir(wanted.keyFile());
+  public void createIfMissing(KeyPair paths, SelfSigned settings) throws IOException {
+    String cert = relativeToDataDir(paths.certFile());
+    String key = relativeToDataDir(paths.keyFile());
     if (disk.exists(cert) && disk.exists(key)) {
       return;
     }

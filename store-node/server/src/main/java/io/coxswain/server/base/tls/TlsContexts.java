@@ -54,8 +54,8 @@ public final class TlsContexts {
   /// @param contexts the contexts for each TLS provider; a provider's entry is added when first
   ///     needed
   private record LoadedContexts(
-      Material material,
-      Authorities authorities,
+      TlsMaterial material,
+      TrustedCas authorities,
       CertificateVerifier trust,
       Map<SslProvider, NettyContexts> contexts) {}
 
@@ -77,7 +77,7 @@ public final class TlsContexts {
     this.plaintext = plaintext;
     this.checkedNanos = clock.nanoTime();
     try {
-      this.loaded = build(Material.read(side, settings, this.files, List.of()));
+      this.loaded = buildContexts(TlsMaterial.read(side, settings, this.files, List.of()));
     } catch (IOException | GeneralSecurityException unusable) {
       throw new ConfigRefused(
           "TLS for %s cannot be set up: %s".formatted(side, unusable.getMessage()));
@@ -98,21 +98,21 @@ public final class TlsContexts {
 
   synchronized NettyContexts contextsForIncoming(String host) {
     LoadedContexts now = reloadIfDue();
-    return contexts(now, providers.forIncoming(now.material, host));
+    return contextsForProvider(now, providers.forIncoming(now.material, host));
   }
 
   /// Returns the context for outgoing connections.
   public synchronized SslContext clientContext() {
     LoadedContexts now = reloadIfDue();
-    return contexts(now, providers.forOutgoing(now.material)).clientContext();
+    return contextsForProvider(now, providers.forOutgoing(now.material)).clientContext();
   }
 
-  private NettyContexts contexts(LoadedContexts of, SslProvider provider) {
-    return of.contexts.computeIfAbsent(
+  private NettyContexts contextsForProvider(LoadedContexts source, SslProvider provider) {
+    return source.contexts.computeIfAbsent(
         provider,
         _ -> {
           try {
-            return NettyContexts.of(provider, settings, of.material, of.trust);
+            return NettyContexts.of(provider, settings, source.material, source.trust);
           } catch (SSLException unusable) {
             throw new UncheckedIOException(unusable);
           }
@@ -192,13 +192,13 @@ public final class TlsContexts {
       // Check the loaded CAs before reading the files, so that an expired CA stops being trusted
       // even while the files are unreadable.
       if (!loaded.authorities.isUnchangedAt(now())) {
-        loaded = build(loaded.material);
+        loaded = buildContexts(loaded.material);
       }
-      List<Material.ChainAndKey> verified =
+      List<TlsMaterial.ChainAndKey> verified =
           List.of(loaded.material.own(), loaded.material.outgoing());
-      Material found = Material.read(side, settings, files, verified);
+      TlsMaterial found = TlsMaterial.read(side, settings, files, verified);
       if (!found.equals(loaded.material)) {
-        loaded = build(found);
+        loaded = buildContexts(found);
         LOG.atInfo()
             .addKeyValue("side", side.toString())
             .addKeyValue("expires", loaded.material.own().leaf().getNotAfter())
@@ -217,11 +217,12 @@ public final class TlsContexts {
     }
   }
 
-  private LoadedContexts build(Material material) throws IOException, GeneralSecurityException {
-    Authorities authorities =
+  private LoadedContexts buildContexts(TlsMaterial material)
+      throws IOException, GeneralSecurityException {
+    TrustedCas authorities =
         settings.selfSigned().isPresent()
-            ? new Authorities(List.of(), List.of())
-            : Authorities.splitByValidity(now(), material.authorities());
+            ? new TrustedCas(List.of(), List.of())
+            : TrustedCas.splitByValidity(now(), material.authorities());
     CertificateVerifier trust =
         new CertificateVerifier(
             side, settings, authorities, material.revoked(), clock, providers::onVerified);

@@ -77,7 +77,7 @@ public final class TlsDetector extends ByteToMessageDecoder {
 
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
-    negotiation.holdOrPass(context, event);
+    negotiation.holdIfNegotiationEvent(context, event);
   }
 
   /// Adds the next handler before removing this one, because the removal replays the buffered bytes
@@ -144,7 +144,7 @@ public final class TlsDetector extends ByteToMessageDecoder {
             context.pipeline().addBefore(context.name(), null, new LoginGuard());
           }
           context.pipeline().replace(this, null, next);
-          negotiation.fireSecured(context, session);
+          negotiation.fireWithTlsSession(context, session);
         } else {
           contexts.reportIncomingFailure(hostOf(context), addressOf(context), end.cause());
           var _ = context.close();

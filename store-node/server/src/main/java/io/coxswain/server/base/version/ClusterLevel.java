@@ -25,7 +25,7 @@ public record ClusterLevel(FeatureLevel level, long incarnation, List<EarlierInc
   }
 
   /// Returns the state after a quorum recovery, which ends the current incarnation at `revision`.
-  public ClusterLevel recoveredAs(long newIncarnation, long revision) {
+  public ClusterLevel afterQuorumRecovery(long newIncarnation, long revision) {
     EarlierIncarnation ended =
         EarlierIncarnation.newBuilder().setIncarnation(incarnation).setRevision(revision).build();
     return new ClusterLevel(

@@ -41,27 +41,29 @@ public enum FeatureLevel {
 
   /// Converts the value of an unsigned protobuf field to a level number. 0 means the lowest level,
   /// because releases without feature levels leave the field unset.
-  public static long numberOf(int field) {
-    return Math.max(Integer.toUnsignedLong(field), LOWEST.number);
+  public static long decodeNumber(int encodedLevel) {
+    return Math.max(Integer.toUnsignedLong(encodedLevel), LOWEST.number);
   }
 
   /// Decodes a feature level from a protobuf field. Returns empty if this version does not support
   /// the level.
-  public static Optional<FeatureLevel> find(int field) {
-    return Arrays.stream(values()).filter(level -> level.number == numberOf(field)).findFirst();
+  public static Optional<FeatureLevel> findSupported(int encodedLevel) {
+    return Arrays.stream(values())
+        .filter(level -> level.number == decodeNumber(encodedLevel))
+        .findFirst();
   }
 
   /// Decodes a feature level from a protobuf field in stored data.
   ///
   /// @param source names the data in the error message
   /// @throws StoreFault `FORMAT_TOO_NEW` if this version does not support the level
-  public static FeatureLevel require(int field, String source) {
-    return find(field)
+  public static FeatureLevel requireSupported(int encodedLevel, String source) {
+    return findSupported(encodedLevel)
         .orElseThrow(() ->
             formatTooNewFault(
                 source,
                 "it has feature level %d, and this version supports at most %d"
-                    .formatted(numberOf(field), HIGHEST.number)));
+                    .formatted(decodeNumber(encodedLevel), HIGHEST.number)));
   }
 
   /// Returns the lowest feature level that can read a data format.

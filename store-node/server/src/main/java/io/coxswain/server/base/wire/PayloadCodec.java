@@ -145,12 +145,13 @@ public final class PayloadCodec {
     return new Payload.Command(Bytes.wrap(data));
   }
 
-  private static Payload decodeTiming(byte[] data, TopLevelFields at)
+  private static Payload decodeTiming(byte[] data, TopLevelFields timingField)
       throws InvalidProtocolBufferException {
     TimingChange change = InternalRaftRequest.parseFrom(data).getCoxswainTiming();
-    byte[] context = new byte[data.length - (at.end() - at.start())];
-    System.arraycopy(data, 0, context, 0, at.start());
-    System.arraycopy(data, at.end(), context, at.start(), data.length - at.end());
+    byte[] context = new byte[data.length - (timingField.end() - timingField.start())];
+    System.arraycopy(data, 0, context, 0, timingField.start());
+    System.arraycopy(
+        data, timingField.end(), context, timingField.start(), data.length - timingField.end());
     Timing timing =
         new Timing(
             change.getExpectedEpoch() + 1,

@@ -51,13 +51,13 @@ public interface Disk {
   void syncDirectory(String directory) throws IOException;
 
   /// The mount points and symbolic links at and below `path`, but not those inside of them.
-  default List<Attachment> attachments(String path) throws IOException {
+  default List<Attachment> listMountsAndLinks(String path) throws IOException {
     return List.of();
   }
 
   /// Returns the mount point or symbolic link at `path` itself, or empty if `path` is neither.
-  default Optional<Attachment> attachmentAt(String path) throws IOException {
-    return attachments(path).stream().filter(found -> found.path().equals(path)).findFirst();
+  default Optional<Attachment> mountOrLinkAt(String path) throws IOException {
+    return listMountsAndLinks(path).stream().filter(found -> found.path().equals(path)).findFirst();
   }
 
   /// A mount point or symbolic link. Renaming it or its parent does not move the data behind it.

@@ -38,11 +38,12 @@ public final class DataDirectoryExport {
   ///
   /// @throws IOException also if this member does not have the data up to `end`
   public static String run(
-      Disk copy, StateStore.Opener stores, MemoryPlan memory, End end, OutputStream file)
+      Disk dataDirCopy, StateStore.Opener stores, MemoryPlan memory, End end, OutputStream file)
       throws IOException {
-    var _ = new FormatFile(copy).read();
-    WriteAheadLog.Opened opened = WriteAheadLog.open(copy, DataLayout.WAL);
-    String state = new StateDirectory(copy).recoverCurrent(opened.recovered().snapshot().index());
+    var _ = new FormatFile(dataDirCopy).read();
+    WriteAheadLog.Opened opened = WriteAheadLog.open(dataDirCopy, DataLayout.WAL);
+    String state =
+        new StateDirectory(dataDirCopy).recoverCurrent(opened.recovered().snapshot().index());
     try (WriteAheadLog wal = opened.log();
         StateStore store = stores.open(state)) {
       return new DataDirectoryExport(wal, opened.recovered())

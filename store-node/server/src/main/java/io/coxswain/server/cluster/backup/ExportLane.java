@@ -86,12 +86,12 @@ public final class ExportLane implements Lane<Runnable>, Exports {
   }
 
   @Override
-  public void snapshot(Receiver<SnapshotResponse> receiver) {
+  public void sendSnapshot(Receiver<SnapshotResponse> receiver) {
     submit(receiver, new SnapshotExport(receiver::send));
   }
 
   @Override
-  public void hash(Receiver<HashResponse> receiver) {
+  public void sendHash(Receiver<HashResponse> receiver) {
     submit(receiver, new StateHash(receiver::send));
   }
 
@@ -108,7 +108,7 @@ public final class ExportLane implements Lane<Runnable>, Exports {
   }
 
   private void startExport(Receiver<?> receiver, Work work) {
-    running.removeIf(this::closeIfGoneOrStalled);
+    running.removeIf(this::closeIfClientGoneOrStalled);
     if (running.size() < RUNNING_MAX) {
       running.add(
           new Job(
@@ -128,7 +128,7 @@ public final class ExportLane implements Lane<Runnable>, Exports {
 
   @Override
   public void endOfTurn() {
-    running.removeIf(this::closeIfGoneOrStalled);
+    running.removeIf(this::closeIfClientGoneOrStalled);
     if (pacer.isPaused(clock.nanoTime())) {
       return;
     }
@@ -148,7 +148,7 @@ public final class ExportLane implements Lane<Runnable>, Exports {
     }
   }
 
-  private boolean closeIfGoneOrStalled(Job job) {
+  private boolean closeIfClientGoneOrStalled(Job job) {
     if (!job.receiver.isClosed()) {
       if (clock.nanoTime() - job.lastProgressNanos < STALLED_MAX.toNanos()) {
         return false;

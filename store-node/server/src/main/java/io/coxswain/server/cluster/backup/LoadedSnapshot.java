@@ -13,10 +13,10 @@ import io.coxswain.server.base.wire.UnreadableEntry;
 import io.coxswain.server.base.world.Disk;
 import io.coxswain.server.base.world.StateStore;
 import io.coxswain.server.limits.memory.MemoryPlan;
-import io.coxswain.server.statemachine.apply.Callers;
 import io.coxswain.server.statemachine.apply.KeyChange;
 import io.coxswain.server.statemachine.apply.ReplayStarts;
 import io.coxswain.server.statemachine.apply.ReplicatedState;
+import io.coxswain.server.statemachine.apply.WaitingClients;
 import io.coxswain.server.statemachine.apply.WorkObserver;
 import io.coxswain.server.statemachine.lease.LeaseRecords;
 import io.coxswain.server.statemachine.lease.LeaseStore;
@@ -78,7 +78,7 @@ public final class LoadedSnapshot implements Replica {
                 new LeaseStore(() -> {}, memory),
                 new NoWatchers(),
                 WorkObserver.NONE,
-                new Callers((_, _) -> false, 0)),
+                new WaitingClients((_, _) -> false, 0)),
             UNUSED);
   }
 

@@ -3,7 +3,7 @@ package io.coxswain.server.cluster.backup;
 import com.google.protobuf.ByteString;
 import io.coxswain.api.etcd.SnapshotResponse;
 import io.coxswain.server.base.config.ApiVersion;
-import io.coxswain.server.base.world.Milestones;
+import io.coxswain.server.base.world.ProgressMilestones;
 import io.coxswain.server.storage.bbolt.BoltWriter;
 import io.coxswain.server.storage.bbolt.MetaPage;
 import java.io.IOException;
@@ -29,7 +29,7 @@ final class SnapshotExport implements ExportLane.Work {
   private final MessageDigest digest = EtcdSchema.sha256();
   private final Deque<ByteString> unsent = new ArrayDeque<>();
   private BoltWriter writer = new BoltWriter(_ -> {});
-  private final Milestones progress = Milestones.ofBytes();
+  private final ProgressMilestones progress = ProgressMilestones.ofBytes();
   private boolean measured;
   private long unsentBytes;
   private long remainingBytes;
@@ -46,7 +46,7 @@ final class SnapshotExport implements ExportLane.Work {
       return false;
     }
     remainingBytes -= blobBytes;
-    if (progress.advance(blobBytes)) {
+    if (progress.addWork(blobBytes)) {
       LOG.atInfo()
           .addKeyValue("bytes", progress.workDone())
           .addKeyValue("total-bytes", progress.workDone() + remainingBytes)

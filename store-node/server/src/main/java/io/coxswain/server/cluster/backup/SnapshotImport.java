@@ -81,13 +81,15 @@ public final class SnapshotImport {
 
   /// Imports a snapshot without flushing the store. After a failure, the store is unusable.
   ///
-  /// @param bump if not 0, it is added to the revision, which is then marked as compacted
+  /// @param revisionBump if not 0, it is added to the revision, which is then marked as compacted
   /// @throws MalformedFile if the file holds invalid data
   /// @throws StoreFault `RESTORE_REFUSED` if the data exceeds the memory plan, or `FORMAT_TOO_NEW`
   ///     if a newer version wrote it
-  public static Summary run(SnapshotFile file, StateStore store, MemoryPlan memory, long bump)
+  public static Summary run(
+      SnapshotFile file, StateStore store, MemoryPlan memory, long revisionBump)
       throws IOException {
-    return new SnapshotImport(file.buckets(), store, memory, UnaryOperator.identity()).run(bump);
+    return new SnapshotImport(file.buckets(), store, memory, UnaryOperator.identity())
+        .run(revisionBump);
   }
 
   /// Imports an etcd member's database, and passes each lease through `adjustLease`.
@@ -97,9 +99,9 @@ public final class SnapshotImport {
     return new SnapshotImport(buckets, store, memory, adjustLease).run(0);
   }
 
-  private Summary run(long bump) throws IOException {
+  private Summary run(long revisionBump) throws IOException {
     try {
-      return readAll(bump);
+      return importAllBuckets(revisionBump);
     } catch (UncheckedIOException failed) {
       throw failed.getCause();
     } finally {
@@ -107,7 +109,7 @@ public final class SnapshotImport {
     }
   }
 
-  private Summary readAll(long bump) throws IOException {
+  private Summary importAllBuckets(long revisionBump) throws IOException {
     readBucket(EtcdSchema.META, this::importMeta);
     List<StoredTenant> tenants = hasCurrentReplayStart() ? start.getTenantsList() : List.of();
     if (tenants.size() < start.getTenantsCount()) {
@@ -117,19 +119,19 @@ public final class SnapshotImport {
     readBucket(EtcdSchema.ROLES, this::importRole);
     readBucket(EtcdSchema.USERS, this::importUser);
     readBucket(EtcdSchema.LEASE, this::importLease);
-    HistoryImport history = new HistoryImport(memory, compacted, bump);
+    HistoryImport history = new HistoryImport(memory, compacted, revisionBump);
     readBucket(
         EtcdSchema.KEY,
         entry -> {
           history.add(batch, entry.key(), KeyValue.parseFrom(entry.value()));
-          requireMemory(history.indexBytes());
+          requireFitsInMemory(history.indexBytes());
         });
     history.visitLeasedKeys((key, lease) -> {
       // A key whose lease is missing is still imported, as in etcd.
       if (leases.exists(lease)) {
         leases.moveKey(batch, key, 0, lease);
         writeBatchIfFull(key.size());
-        requireMemory(history.indexBytes());
+        requireFitsInMemory(history.indexBytes());
       }
     });
     store.write(batch);
@@ -236,7 +238,7 @@ public final class SnapshotImport {
     if (key.equals(EtcdSchema.AUTH_ENABLED)
         && !entry.value().equals(EtcdSchema.encodeBoolean(false))) {
       authEnabled = true;
-      StoredAuth.restoreEnabled(batch);
+      StoredAuth.markAuthEnabled(batch);
     } else if (key.equals(EtcdSchema.AUTH_REVISION)) {
       StoredAuth.restoreRevision(batch, decodeNumber(entry));
     }
@@ -251,19 +253,19 @@ public final class SnapshotImport {
 
   private void importRole(BucketEntry entry) throws InvalidProtocolBufferException {
     Role role = Role.parseFrom(entry.value());
-    requireName(entry, role.getName());
+    requireNameMatchesKey(entry, role.getName());
     auth.restore(batch, role);
   }
 
   private void importUser(BucketEntry entry) throws InvalidProtocolBufferException {
     User user = User.parseFrom(entry.value());
-    requireName(entry, user.getName());
+    requireNameMatchesKey(entry, user.getName());
     auth.restore(batch, user);
   }
 
   /// Checks that a user's or role's name equals its key in the bucket. A later export uses the name
   /// as the key, and an empty key would make the exported snapshot unreadable.
-  private static void requireName(BucketEntry entry, ByteString name) {
+  private static void requireNameMatchesKey(BucketEntry entry, ByteString name) {
     if (!name.equals(entry.key())) {
       throw new IllegalArgumentException("a name differs from the key that it is stored under");
     }
@@ -279,7 +281,7 @@ public final class SnapshotImport {
         seconds,
         hasCurrentReplayStart() && TenantRules.isValidUserName(owner) ? owner : "");
     leases.checkpoint(batch, lease.getID(), Math.clamp(lease.getRemainingTTL(), 0, seconds));
-    requireMemory(0);
+    requireFitsInMemory(0);
   }
 
   private void writeBatchIfFull(int bytes) {
@@ -299,7 +301,7 @@ public final class SnapshotImport {
   /// Fails if the imported data exceeds the memory budget by more than 25 %. The tolerance is
   /// needed because a full member slightly exceeds its budget, and its snapshot must fit a member
   /// of the same size.
-  private void requireMemory(long keyBytes) {
+  private void requireFitsInMemory(long keyBytes) {
     if (keyBytes + leases.memoryBytes() > memory.keyIndexBytes() / 4 * 5) {
       throw restoreRefusedFault(
           "its keys and leases need more than the %d MiB of memory available for them"

@@ -103,7 +103,7 @@ final class StateScan implements Scan {
       byte[] key = records.key();
       Optional<ByteString> value =
           inLeases
-              ? LeaseRecords.export(key, records.value())
+              ? LeaseRecords.toEtcdValue(key, records.value())
               : Optional.of(exportValue(records, sink));
       bytes += key.length + value.orElse(ByteString.EMPTY).size();
       value.ifPresent(found ->
@@ -159,7 +159,7 @@ final class StateScan implements Scan {
     HistoryExport history = new HistoryExport(view);
     Map<String, ByteString> meta = new HashMap<>();
     meta.put(EtcdSchema.APPLIED_INDEX, EtcdSchema.encodeNumber(applied.index()));
-    meta.put(EtcdSchema.REPLAY_START, ReplayStarts.of(view, applied).toByteString());
+    meta.put(EtcdSchema.REPLAY_START, ReplayStarts.load(view, applied).toByteString());
     meta.put(EtcdSchema.TERM, EtcdSchema.encodeNumber(applied.term()));
     meta.put(EtcdSchema.STORAGE_VERSION, ByteString.copyFromUtf8(ApiVersion.SNAPSHOT));
     history.scheduledCompaction().ifPresent(at -> meta.put(EtcdSchema.SCHEDULED_COMPACTION, at));

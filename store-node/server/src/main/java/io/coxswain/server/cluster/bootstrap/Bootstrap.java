@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /// completes these steps in order:
 ///
 /// 1. A quorum of other voters confirms that it has no record of this member ID
-/// ([Plan#checkRequest()]).
+/// ([Plan#memberRecordRequest()]).
 /// 2. The member generates a data directory ID and persists it ([DirectoryId]).
 /// 3. A quorum persists that ID, and confirms that it knows no other directory of this member
 /// ([Plan#registrationRequest()], [DirectoryIds]).
@@ -94,7 +94,8 @@ public final class Bootstrap {
       long knownIndex = Math.max(known.index(), others.size() + 1);
       return RemotePeers.newestCluster(replies)
           .map(ClusterFinder.Cluster::members)
-          .filter(list -> list.index() > knownIndex && !others.stream().allMatch(listedIn(list)))
+          .filter(list ->
+              list.index() > knownIndex && !others.stream().allMatch(matchesAnyMemberOf(list)))
           .flatMap(list ->
               list.toSnapshot()
                   .byId(identity.memberId())
@@ -102,7 +103,7 @@ public final class Bootstrap {
           .filter(revised -> revised.repliesNeeded > 0);
     }
 
-    private static Predicate<List<URI>> listedIn(MemberList list) {
+    private static Predicate<List<URI>> matchesAnyMemberOf(MemberList list) {
       return address ->
           list.members().stream()
               .anyMatch(member -> UrlComparison.areLiterallyEqual(address, peerUrlsOf(member)));
@@ -121,7 +122,7 @@ public final class Bootstrap {
     }
 
     /// Builds the request that asks whether a peer has a record of this member.
-    public RecallRequest checkRequest() throws IOException {
+    public RecallRequest memberRecordRequest() throws IOException {
       return requestBuilder(directoryId.read()).build();
     }
 
@@ -138,9 +139,9 @@ public final class Bootstrap {
           .setBirthMark(id);
     }
 
-    /// Creates or opens the WAL. Call it after [#checkRequest()] and [#registrationRequest()] have
+    /// Creates or opens the WAL. Call it after [#memberRecordRequest()] and [#registrationRequest()] have
     /// been confirmed. The member may then take part in Raft.
-    public WriteAheadLog.Opened open() throws IOException {
+    public WriteAheadLog.Opened openWal() throws IOException {
       WriteAheadLog.Opened opened = source.open();
       directoryId.delete();
       return opened;

@@ -61,7 +61,7 @@ public final class BootstrapResponder {
 
   /// Returns this member's record of `request.getMemberId()`. If the request registers a data
   /// directory, that is done first.
-  public CompletableFuture<RecallReply> handleRecall(RecallRequest request) {
+  public CompletableFuture<RecallReply> handleMemberRecordQuery(RecallRequest request) {
     return request.getBirth()
         ? directoryIds
             .register(request.getMemberId(), request.getBirthMark())

@@ -116,9 +116,10 @@ public final class DirectoryIds {
     new DirectoryIds(disk, Runnable::run).store(all);
   }
 
-  private void store(SortedMap<Long, Long> all) throws IOException {
+  private void store(SortedMap<Long, Long> idsByMember) throws IOException {
     StringBuilder lines = new StringBuilder();
-    all.forEach((id, registered) -> lines.append("%016x %016x\n".formatted(id, registered)));
+    idsByMember.forEach(
+        (id, registered) -> lines.append("%016x %016x\n".formatted(id, registered)));
     createMemberDirectory(disk);
     file.replace(lines.toString());
   }

@@ -59,7 +59,7 @@ public final class EtcdConversion {
 
   /// Returns the path of the database that matches the WAL. That may be a received snapshot,
   /// because etcd records it in the WAL before it replaces `db`.
-  public static String databaseOf(Disk data, RecoveredLog log) throws IOException {
+  public static String databasePath(Disk data, RecoveredLog log) throws IOException {
     long snapshot = log.snapshot().index();
     String received = "%s/%016x.snap.db".formatted(DataLayout.ETCD_SNAP, snapshot);
     try (Disk.File file = data.open(DataLayout.ETCD_DATABASE)) {
@@ -75,7 +75,7 @@ public final class EtcdConversion {
   /// @throws IllegalArgumentException with the reason, if etcd's files contradict each other or
   ///     come from an unsupported release
   public void run(Disk target, StateStore.Opener stores, Settings settings) throws IOException {
-    if (isRestored()) {
+    if (isFreshEtcdutlRestore()) {
       var _ =
           new Restore(target, stores, settings.memory(), settings.timing()).run(toRestoreRequest());
       return;
@@ -97,7 +97,7 @@ public final class EtcdConversion {
   /// @throws IllegalArgumentException as [#run] does
   public SnapshotImport.Summary dryRun(Settings settings, long walEnd) throws IOException {
     StateStore store = new DiscardingStateStore();
-    if (isRestored()) {
+    if (isFreshEtcdutlRestore()) {
       var _ = toRestoreRequest();
     } else {
       long term = appliedTerm();
@@ -134,7 +134,7 @@ public final class EtcdConversion {
 
   /// Whether `etcdutl snapshot restore` created the directory, and etcd has not voted or written
   /// since.
-  private boolean isRestored() {
+  private boolean isFreshEtcdutlRestore() {
     return Bootstrap.isNewlyRestored(recovered)
         && recovered.lastIndex() == recovered.snapshot().index();
   }

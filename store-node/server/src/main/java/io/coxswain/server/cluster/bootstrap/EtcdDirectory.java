@@ -75,7 +75,7 @@ public final class EtcdDirectory {
     }
     for (String stage : data.list(DataLayout.STAGED)) {
       if (stage.startsWith(STAGE_PREFIX) && data.exists(replacedPath(stage))) {
-        swap(stage);
+        swapInConvertedFiles(stage);
       }
     }
   }
@@ -84,7 +84,7 @@ public final class EtcdDirectory {
   /// If the converter fails, etcd's files are unchanged and etcd can start.
   ///
   /// @return the directory in which etcd's files are kept
-  public String replace(Converter converter) throws IOException {
+  public String convertAndReplace(Converter converter) throws IOException {
     requireMovable();
     int number = 1;
     while (data.exists(replacedPath(STAGE_PREFIX + number))) {
@@ -100,17 +100,17 @@ public final class EtcdDirectory {
     data.createDirectories(replacedPath(stage));
     data.syncDirectory(DataLayout.REPLACED);
     data.syncDirectory("");
-    swap(stage);
+    swapInConvertedFiles(stage);
     return replacedPath(stage);
   }
 
   /// Fails if a mount point or a symbolic link keeps etcd's files from being moved aside.
   public void requireMovable() throws IOException {
-    Layouts.requireSwappable(data, FaultCode.DATA_DIR_FOREIGN, REFUSED);
+    DataDirMounts.requireSwappable(data, FaultCode.DATA_DIR_FOREIGN, REFUSED);
     if (walDir.isPresent()) {
       for (String name : List.of(WAL_NAME, DataLayout.REPLACED)) {
-        Layouts.rejectMountOrLink(
-            walDir.get().attachmentAt(name), FaultCode.DATA_DIR_FOREIGN, REFUSED);
+        DataDirMounts.rejectMountOrLink(
+            walDir.get().mountOrLinkAt(name), FaultCode.DATA_DIR_FOREIGN, REFUSED);
       }
     }
   }
@@ -137,7 +137,7 @@ public final class EtcdDirectory {
     converter.requireUnchanged();
   }
 
-  private void swap(String stage) throws IOException {
+  private void swapInConvertedFiles(String stage) throws IOException {
     requireSameWalDir(stage);
     try {
       requireMovable();
@@ -192,15 +192,15 @@ public final class EtcdDirectory {
     removeFenceAndStaging();
   }
 
-  private static void moveSegmentsAside(Disk log, String kept) throws IOException {
-    log.createDirectories(kept);
+  private static void moveSegmentsAside(Disk log, String destination) throws IOException {
+    log.createDirectories(destination);
     log.syncDirectory(DataLayout.REPLACED);
     log.syncDirectory("");
     for (String segment : ReadOnlyLog.segmentsIn(log, "")) {
-      log.rename(segment, kept + "/" + segment);
+      log.rename(segment, destination + "/" + segment);
     }
-    WalDirectory.unpair(log);
-    log.syncDirectory(kept);
+    WalDirectory.deletePairingFile(log);
+    log.syncDirectory(destination);
     log.syncDirectory("");
   }
 

@@ -167,12 +167,12 @@ public final class QuorumRecovery {
   private LogIdentity becomeOnlyMember(
       Recovery mode, Survivor survivor, WriteAheadLog log, RecoveredLog found) throws IOException {
     if (mode != Recovery.FORCE_NEW_CLUSTER) {
-      Layouts.requireWalReplaceable(disk);
+      DataDirMounts.requireWalReplaceable(disk);
     }
     List<Payload> payloads = new ArrayList<>();
     // Put the entry that starts the new incarnation first, so that no log can contain the member
     // removals without it.
-    if (survivor.reachesLevel(LevelEntries.RECOVERY_LEVEL, log)) {
+    if (survivor.reachesFeatureLevel(LevelEntries.RECOVERY_LEVEL, log)) {
       payloads.add(LevelEntries.recoveryPayload(randomId()));
     }
     payloads.addAll(survivor.removalPayloads());
@@ -213,7 +213,7 @@ public final class QuorumRecovery {
       long id, AppliedMetadata applied, ConfState conf, long lastIndex, long term, boolean alone) {
     /// Whether the cluster has at least this feature level after the last entry that is kept. The
     /// entry that raises the level may not be applied yet.
-    boolean reachesLevel(FeatureLevel level, WriteAheadLog log) throws IOException {
+    boolean reachesFeatureLevel(FeatureLevel level, WriteAheadLog log) throws IOException {
       boolean reached = !applied.features().level().isBelow(level);
       for (long from = applied.index() + 1; !reached && from <= lastIndex; ) {
         List<Entry> batch = log.read(from, READ_BYTES);
@@ -290,7 +290,7 @@ public final class QuorumRecovery {
     String directory = new StateDirectory(disk).recoverCurrent(found.snapshot().index());
     try (StateStore store = stores.open(directory)) {
       AppliedMetadata applied = ReplicatedState.readAppliedMetadata(store, configured);
-      StartupChecks.requireStateReachesWal(applied, found.snapshot());
+      StartupChecks.requireNoGapBeforeWal(applied, found.snapshot());
       return applied;
     }
   }

@@ -50,7 +50,7 @@ public final class RemotePeers implements Bootstrap.ClusterFinder {
 
   @Override
   public Cluster find(List<List<URI>> addresses) throws InterruptedException {
-    RepeatedRecall recall = newRepeatedRecall(addresses, RecallRequest.getDefaultInstance());
+    RepeatedMemberQuery recall = newRepeatedQuery(addresses, RecallRequest.getDefaultInstance());
     for (int round = 0; ; round++) {
       Optional<Cluster> newest = newestCluster(recall.sendRound());
       if (newest.isPresent()) {
@@ -114,7 +114,7 @@ public final class RemotePeers implements Bootstrap.ClusterFinder {
   public Bootstrap.Plan awaitAdmission(Bootstrap.Plan plan)
       throws IOException, InterruptedException {
     if (plan.repliesNeeded() > 0) {
-      Bootstrap.Plan current = awaitConfirmations(plan, plan.checkRequest());
+      Bootstrap.Plan current = awaitConfirmations(plan, plan.memberRecordRequest());
       return awaitConfirmations(current, current.registrationRequest());
     }
     if (plan.bootstrapsAlone()) {
@@ -128,7 +128,7 @@ public final class RemotePeers implements Bootstrap.ClusterFinder {
   /// Returns the responses of the reachable addresses. A host that is down delays the start by a
   /// few rounds at most.
   private List<RecallReply> pollBriefly(List<List<URI>> addresses) throws InterruptedException {
-    RepeatedRecall recall = newRepeatedRecall(addresses, RecallRequest.getDefaultInstance());
+    RepeatedMemberQuery recall = newRepeatedQuery(addresses, RecallRequest.getDefaultInstance());
     List<RecallReply> replies = recall.sendRound();
     for (int round = 1; round < BRIEF_ROUNDS_MAX && recall.isWaiting(); round++) {
       replies = recall.sendRound();
@@ -160,7 +160,7 @@ public final class RemotePeers implements Bootstrap.ClusterFinder {
 
   private Bootstrap.Plan awaitConfirmations(Bootstrap.Plan plan, RecallRequest request)
       throws InterruptedException {
-    RepeatedRecall recall = newRepeatedRecall(plan.others(), request);
+    RepeatedMemberQuery recall = newRepeatedQuery(plan.others(), request);
     for (int round = 0; ; round++) {
       List<RecallReply> replies = recall.sendRound();
       int counted = requireMemberUnknown(replies, request.getMemberId());
@@ -214,8 +214,8 @@ public final class RemotePeers implements Bootstrap.ClusterFinder {
     }
   }
 
-  private RepeatedRecall newRepeatedRecall(List<List<URI>> addresses, RecallRequest request) {
-    return new RepeatedRecall(transport, addresses, request, Deadlines.BOOTSTRAP_RETRY);
+  private RepeatedMemberQuery newRepeatedQuery(List<List<URI>> addresses, RecallRequest request) {
+    return new RepeatedMemberQuery(transport, addresses, request, Deadlines.BOOTSTRAP_RETRY);
   }
 
   private static void sleepBeforeRetry(int round, String waitingFor) throws InterruptedException {

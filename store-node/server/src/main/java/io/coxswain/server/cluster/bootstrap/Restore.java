@@ -132,7 +132,7 @@ public final class Restore {
         switch (request.follows()) {
           case NONE -> {}
           case ETCD -> ImportGate.markFollowing(batch, content.appliedIndex());
-          case PRIMARY -> StandbyGate.markStandby(batch, requirePrimary(content));
+          case PRIMARY -> StandbyGate.markStandby(batch, requirePrimarySnapshot(content));
         }
         store.write(batch);
       }
@@ -143,7 +143,7 @@ public final class Restore {
     return new Restored(identity, content, locked);
   }
 
-  private static ReplayStart requirePrimary(SnapshotImport.Summary content) {
+  private static ReplayStart requirePrimarySnapshot(SnapshotImport.Summary content) {
     ReplayStart start = content.start();
     if (start.getIndex() != content.appliedIndex() || start.getIncarnation() == 0) {
       throw new StoreFault(
@@ -201,7 +201,8 @@ public final class Restore {
 
   /// Marks the directory as incomplete, and removes what an interrupted attempt has left.
   static void begin(Disk disk) throws IOException {
-    Layouts.requireReplaceable(disk, FaultCode.RESTORE_REFUSED, "The snapshot cannot be restored");
+    DataDirMounts.requireReplaceable(
+        disk, FaultCode.RESTORE_REFUSED, "The snapshot cannot be restored");
     if (disk.exists(DataLayout.MEMBER) && !disk.exists(DataLayout.RESTORING)) {
       throw new StoreFault(
           FaultCode.RESTORE_REFUSED,

@@ -70,17 +70,17 @@ public final class RevertGuard {
   }
 
   /// Checks that this member still has the entries that a peer has seen it apply.
-  public synchronized void checkPeerReport(long peer, AppliedProgress remembered) {
+  public synchronized void checkPeerReport(long peer, AppliedProgress seenByPeer) {
     Opened state = opened;
     if (state == null) {
-      earlyReports.put(peer, remembered);
+      earlyReports.put(peer, seenByPeer);
       return;
     }
     // Also check reports about the current process: its applied index can go back if its VM is
     // restored from a memory snapshot.
-    long localIndex = remembered.getBootId() == bootId ? appliedIndex() : state.start.lastIndex;
-    if (remembered.getIndex() > localIndex && !state.start.removed.contains(peer)) {
-      onReverted.accept(marker.record(peer, remembered.getIndex()));
+    long localIndex = seenByPeer.getBootId() == bootId ? appliedIndex() : state.start.lastIndex;
+    if (seenByPeer.getIndex() > localIndex && !state.start.removed.contains(peer)) {
+      onReverted.accept(marker.record(peer, seenByPeer.getIndex()));
     }
   }
 }

@@ -73,7 +73,7 @@ public final class StagedRestore {
           "the restore did not finish",
           "Run the restore again.");
     }
-    Layouts.requireSwappable(
+    DataDirMounts.requireSwappable(
         disk, FaultCode.RESTORE_REFUSED, "The member cannot start from the staged restore " + name);
     disk.createDirectories(replaced);
     disk.syncDirectory(DataLayout.REPLACED);

@@ -33,7 +33,7 @@ public final class StartupChecks {
   /// Returns the fault for an I/O error at startup: a full or failing disk, or a corrupt file.
   public static StoreFault dataDirFault(Path dataDir, IOException failure) {
     if (failure instanceof StateStore.Damaged damage) {
-      return StateFaults.damaged(damage);
+      return StateFaults.corruptStoreFault(damage);
     }
     if (failure instanceof Disk.NoSpace) {
       return new StoreFault(
@@ -59,7 +59,7 @@ public final class StartupChecks {
   /// Fails if the state is so old that the WAL lacks the entries that follow it.
   ///
   /// @param walStart the snapshot after which the WAL starts
-  public static void requireStateReachesWal(AppliedMetadata applied, LogSnapshot walStart) {
+  public static void requireNoGapBeforeWal(AppliedMetadata applied, LogSnapshot walStart) {
     if (applied.index() < walStart.index()) {
       throw new StoreFault(
           FaultCode.DATA_MISSING,

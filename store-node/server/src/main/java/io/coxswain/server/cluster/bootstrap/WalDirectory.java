@@ -38,7 +38,7 @@ public final class WalDirectory {
   ///
   /// @param path the path of `log`, for messages
   /// @throws StoreFault `WAL_DIR_MISMATCH` if they do not belong together; nothing is changed then
-  public static Disk pair(Disk data, Disk log, String path, Randomness randomness)
+  public static Disk pairWithDataDir(Disk data, Disk log, String path, Randomness randomness)
       throws IOException {
     if (data.exists(DataLayout.WAL)) {
       throw mismatchFault(
@@ -69,7 +69,7 @@ public final class WalDirectory {
   }
 
   /// Deletes the pairing file of a `--wal-dir`.
-  static void unpair(Disk log) throws IOException {
+  static void deletePairingFile(Disk log) throws IOException {
     pairingFile(log).delete();
   }
 

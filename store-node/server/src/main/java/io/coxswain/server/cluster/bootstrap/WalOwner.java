@@ -44,7 +44,7 @@ public final class WalOwner {
   /// Checks that the WAL, if there is one, belongs to this data directory. Changes nothing.
   ///
   /// @throws StoreFault `WAL_DIR_MISMATCH` if it does not
-  public void check() throws IOException {
+  public void requireOwnWal() throws IOException {
     if (!disk.exists(DataLayout.WAL) || disk.exists(DataLayout.RESTORING)) {
       return;
     }
@@ -79,11 +79,11 @@ public final class WalOwner {
   /// Whether the WAL may lack its owner file. This is allowed if writing the owner files was
   /// interrupted, or if a quorum recovery, perhaps by an older release, rewrote the WAL with a new
   /// cluster ID.
-  private boolean allowsMissingOwnerFile(String data) throws IOException {
+  private boolean allowsMissingOwnerFile(String dataDirOwner) throws IOException {
     LogIdentity identity = WriteAheadLog.readIdentity(disk, DataLayout.WAL);
-    return data.startsWith(prefixOf(identity))
-        ? data.endsWith(PENDING)
-        : data.startsWith("%016x ".formatted(identity.memberId()));
+    return dataDirOwner.startsWith(ownerTextPrefix(identity))
+        ? dataDirOwner.endsWith(PENDING)
+        : dataDirOwner.startsWith("%016x ".formatted(identity.memberId()));
   }
 
   /// Whether only etcd has written to the WAL. An etcd WAL that an older Coxswain release has
@@ -107,13 +107,13 @@ public final class WalOwner {
     return true;
   }
 
-  /// Writes the owner files for a WAL that has passed [#check()] or was just created. A crash at
+  /// Writes the owner files for a WAL that has passed [#requireOwnWal()] or was just created. A crash at
   /// any point is safe.
   public void writeOwnerFiles(Randomness randomness) throws IOException {
     String text = read(walOwnerFile).orElse(null);
     if (text == null) {
       text =
-          prefixOf(WriteAheadLog.readIdentity(disk, DataLayout.WAL))
+          ownerTextPrefix(WriteAheadLog.readIdentity(disk, DataLayout.WAL))
               + "%016x".formatted(randomness.nextLong());
       dataOwnerFile.replace(text + PENDING);
       walOwnerFile.replace(text);
@@ -125,7 +125,7 @@ public final class WalOwner {
     }
   }
 
-  private static String prefixOf(LogIdentity identity) {
+  private static String ownerTextPrefix(LogIdentity identity) {
     return "%016x %016x ".formatted(identity.memberId(), identity.clusterId());
   }
 

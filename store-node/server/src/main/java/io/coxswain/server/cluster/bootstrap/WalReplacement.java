@@ -34,12 +34,12 @@ final class WalReplacement {
   ///
   /// @param old the open WAL to replace
   /// @param base its contents when it was opened; the new WAL starts at the same snapshot
-  /// @param more entries to append after the copied ones
+  /// @param extraEntries entries to append after the copied ones
   void replace(
       WriteAheadLog old,
       RecoveredLog base,
       LogIdentity identity,
-      List<Entry> more,
+      List<Entry> extraEntries,
       HardState hardState)
       throws IOException {
     disk.delete(DataLayout.WAL_RECOVERING);
@@ -54,7 +54,7 @@ final class WalReplacement {
       log.sync();
       from += batch.size();
     }
-    log.append(more);
+    log.append(extraEntries);
     log.setHardState(hardState);
     log.sync();
     log.close();

@@ -159,7 +159,7 @@ final class ClientRequests {
   /// Proposes lost requests again once the first entry of `term` is applied. A request from an
   /// earlier term that is not applied by then can never commit.
   void retryLostProposals(long term) {
-    List<ConsensusEvent.Propose> lost = inFlight.removeLostBefore(term);
+    List<ConsensusEvent.Propose> lost = inFlight.removeLostBeforeTerm(term);
     if (!lost.isEmpty()) {
       LOG.debug("proposing requests again that were lost in a leader change");
       proposals.addFirst(lost);
@@ -176,17 +176,17 @@ final class ClientRequests {
     }
   }
 
-  /// Fails calls that began before `oldestNanos`.
-  void expire(ConsensusView view, long oldestNanos) {
-    pending.requests().expire(oldestNanos, view::timeoutError);
-    pending.changes().expire(oldestNanos, view::timeoutError);
+  /// Fails calls that began before `cutoffNanos`.
+  void expire(ConsensusView view, long cutoffNanos) {
+    pending.requests().expire(cutoffNanos, view::timeoutError);
+    pending.changes().expire(cutoffNanos, view::timeoutError);
     inFlight.removeCompleted();
-    reads.fail(read -> read.startNanos() - oldestNanos <= 0, WireError.TIMEOUT);
+    reads.fail(read -> read.startNanos() - cutoffNanos <= 0, WireError.TIMEOUT);
   }
 
   /// Fails all pending writes and reads after this member was removed. Membership changes keep
   /// waiting for their responses, because one of them may be that removal.
-  void failAsStopped(long nowNanos) {
+  void failPendingAfterRemoval(long nowNanos) {
     pending.requests().expire(nowNanos, _ -> WireError.STOPPED);
     reads.fail(_ -> true, WireError.STOPPED);
   }

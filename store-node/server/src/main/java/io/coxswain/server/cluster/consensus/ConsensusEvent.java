@@ -26,7 +26,7 @@ public sealed interface ConsensusEvent {
   /// Hard state and entries of every Ready up to and including this one are on disk.
   record Persisted(long sequence) implements ConsensusEvent {}
 
-  /// All peer messages that had arrived when [ConsensusLoop.Outlets#readPeers()] was called have
+  /// All peer messages that had arrived when [ConsensusLoop.Outlets#readPeerSockets()] was called have
   /// been delivered to this lane.
   record PeersRead() implements ConsensusEvent {}
 

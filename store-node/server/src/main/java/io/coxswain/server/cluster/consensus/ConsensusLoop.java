@@ -59,7 +59,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     void apply(ApplierEvent event);
 
     /// Asks the transport to read the peers' sockets and then send [ConsensusEvent.PeersRead].
-    void readPeers();
+    void readPeerSockets();
 
     /// Starts sending a snapshot to a member that needs one.
     void sendSnapshot(Ready.SnapshotRequest request);
@@ -75,7 +75,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     void onLeaderOrTermChange(ConsensusView view);
 
     /// Reports the size of the log entries that are in memory.
-    void onLogMemory(long bytes);
+    void onLogMemoryUsage(long bytes);
 
     /// Called after the core has processed an external input, such as a message or a link failure.
     void onInput(Input input, long nowNanos);
@@ -109,7 +109,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     this.calls =
         new ClientRequests(this::step, outlets::apply, pending, new ReadIndexBatches(ids::next));
     this.deferred = new DeferredMessages(outlets::send);
-    this.timerGuard = new ElectionTimerGuard(outlets::readPeers);
+    this.timerGuard = new ElectionTimerGuard(outlets::readPeerSockets);
     this.steppedAtNanos = clock.nanoTime();
     this.sweepAtNanos = steppedAtNanos + SWEEP_NANOS;
   }
@@ -159,7 +159,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
         // as long as ElectionTimerGuard allows. A leader on the same host was paused too, and needs
         // that time to send its next heartbeat.
         if (isLeader() || view().leader() == 0) {
-          timerGuard.onPeersRead();
+          timerGuard.onPeerSocketsRead();
         }
       }
       case ConsensusEvent.TermApplied(long term) -> {
@@ -171,7 +171,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
           calls.proposeAsLeader(raft.status(), term, payloads);
       case ConsensusEvent.ProposeChange proposal -> calls.proposeChange(raft.status(), proposal);
       case ConsensusEvent.Read read -> calls.add(read);
-      case ConsensusEvent.Removed() -> calls.failAsStopped(clock.nanoTime());
+      case ConsensusEvent.Removed() -> calls.failPendingAfterRemoval(clock.nanoTime());
       case ConsensusEvent.Transfer(long target, CompletableFuture<Void> done) -> {
         if (transfers.begin(raft.status(), target, done, clock.nanoTime())) {
           step(new Input.TransferLeadership(target));
@@ -193,7 +193,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
         processReady(raft.takeReady());
       }
     } while (leaderChanged);
-    outlets.onLogMemory(raft.logBytesInMemory());
+    outlets.onLogMemoryUsage(raft.logBytesInMemory());
   }
 
   /// Runs on the caller's thread, so that a proposal reaches the WAL, and a persisted entry reaches
@@ -243,8 +243,8 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     long gapBefore = isHeartbeatReply ? raft.quorumContactGapNanos() : 0;
     long stepBefore = steppedAtNanos;
     step(input);
-    if (raft.lostIndex() > 0 && input instanceof Input.Receive(Message.Heartbeat heartbeat)) {
-      outlets.onLostEntry(heartbeat.from(), raft.lostIndex());
+    if (raft.lostEntryIndex() > 0 && input instanceof Input.Receive(Message.Heartbeat heartbeat)) {
+      outlets.onLostEntry(heartbeat.from(), raft.lostEntryIndex());
     }
     outlets.onInput(input, steppedAtNanos);
     if (isHeartbeatReply && !raft.isOnlyVoter()) {

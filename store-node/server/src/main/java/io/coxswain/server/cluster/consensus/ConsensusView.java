@@ -54,7 +54,7 @@ public record ConsensusView(
         learner);
   }
 
-  ConsensusView withElectionNanos(long nanos) {
+  ConsensusView withElectionTimeout(long nanos) {
     return new ConsensusView(
         role, term, leader, commit, leaderSinceNanos, electedNanos, nanos, learner);
   }

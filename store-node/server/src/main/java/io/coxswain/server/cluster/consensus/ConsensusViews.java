@@ -55,7 +55,7 @@ public final class ConsensusViews {
       after = after.withRole(ready.roleChange().get(), nowNanos);
     }
     if (ready.timing().isPresent()) {
-      after = after.withElectionNanos(ready.timing().get().current().electionNanos());
+      after = after.withElectionTimeout(ready.timing().get().current().electionNanos());
     }
     if (ready.conf().isPresent()) {
       after = after.withLearner(ready.conf().get().isLearner(id));

@@ -28,21 +28,21 @@ final class ElectionTimerGuard {
   /// The last deadline that was delayed. Each deadline is delayed at most once.
   private long delayedDeadlineNanos = NONE;
 
-  /// @param readPeers starts reading the peers' sockets; [#onPeersRead()] reports completion
+  /// @param readPeers starts reading the peers' sockets; [#onPeerSocketsRead()] reports completion
   ElectionTimerGuard(Runnable readPeers) {
     this.readPeers = readPeers;
   }
 
-  /// Sets the next deadline, which the Raft core computed at `atNanos`. If the previous deadline
+  /// Sets the next deadline, which the Raft core computed at `computedAtNanos`. If the previous deadline
   /// was already late at that time, the process was paused. The new deadline can then count as late
   /// even if it was already due when it was set.
-  void setDeadline(long deadlineNanos, long atNanos) {
+  void setDeadline(long deadlineNanos, long computedAtNanos) {
     if (deadlineNanos != currentDeadlineNanos) {
       boolean missedDuringPause =
-          currentDeadlineNanos != NONE && atNanos - currentDeadlineNanos >= LATE_NANOS;
+          currentDeadlineNanos != NONE && computedAtNanos - currentDeadlineNanos >= LATE_NANOS;
       currentDeadlineNanos = deadlineNanos;
       if (!missedDuringPause) {
-        setAtNanos = atNanos;
+        setAtNanos = computedAtNanos;
       }
     }
   }
@@ -70,7 +70,7 @@ final class ElectionTimerGuard {
   }
 
   /// Ends the delay, because the messages in the sockets have been delivered to the lane.
-  void onPeersRead() {
+  void onPeerSocketsRead() {
     reading = false;
   }
 

@@ -32,7 +32,7 @@ final class InFlightProposals {
 
   /// Removes and returns the pending requests submitted before `term`, in submission order. They
   /// are certainly lost if an entry of `term` has been applied.
-  List<ConsensusEvent.Propose> removeLostBefore(long term) {
+  List<ConsensusEvent.Propose> removeLostBeforeTerm(long term) {
     List<ConsensusEvent.Propose> lost = new ArrayList<>();
     while (!submitted.isEmpty() && submitted.element().term < term) {
       ConsensusEvent.Propose request = submitted.remove().request;
@@ -46,7 +46,7 @@ final class InFlightProposals {
   /// Removes and returns all pending requests. Used after installing a snapshot, which may or may
   /// not include them.
   List<ConsensusEvent.Propose> removeAll() {
-    return removeLostBefore(Long.MAX_VALUE);
+    return removeLostBeforeTerm(Long.MAX_VALUE);
   }
 
   void removeCompleted() {

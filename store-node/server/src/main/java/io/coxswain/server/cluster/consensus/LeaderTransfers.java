@@ -42,10 +42,10 @@ final class LeaderTransfers {
     });
   }
 
-  /// Fails the transfers that began before `oldestNanos`.
-  void expire(long oldestNanos) {
+  /// Fails the transfers that began before `cutoffNanos`.
+  void expire(long cutoffNanos) {
     waiting.removeIf(transfer -> {
-      boolean expired = transfer.startNanos - oldestNanos < 0;
+      boolean expired = transfer.startNanos - cutoffNanos < 0;
       if (expired) {
         transfer.done.completeExceptionally(new RequestFailed(WireError.TIMEOUT));
       }

@@ -15,7 +15,7 @@ public record LeadershipRequests(Mailbox<ConsensusEvent> consensus) implements L
     CompletableFuture<RaftStatus> status = new CompletableFuture<>();
     return consensus.offerUrgent(new ConsensusEvent.Describe(status))
         ? status
-        : failedWithStopped();
+        : stoppedErrorFuture();
   }
 
   @Override
@@ -23,23 +23,23 @@ public record LeadershipRequests(Mailbox<ConsensusEvent> consensus) implements L
     CompletableFuture<Void> done = new CompletableFuture<>();
     return consensus.offerUrgent(new ConsensusEvent.Transfer(targetId, done))
         ? done
-        : failedWithStopped();
+        : stoppedErrorFuture();
   }
 
   /// Transfers leadership to the voter with the longest log. Completes with false if this member is
   /// not the leader or no other voter responds. Fails like [#transferTo(long)].
   ///
-  /// @param except a member to exclude, or [io.coxswain.raft.MemberId#NONE]
-  public CompletableFuture<Boolean> stepDown(long except) {
+  /// @param excludedSuccessor a member to exclude, or [io.coxswain.raft.MemberId#NONE]
+  public CompletableFuture<Boolean> stepDown(long excludedSuccessor) {
     return raftStatus()
         .thenCompose(status ->
             status
-                .bestTransferee(except)
+                .bestTransferee(excludedSuccessor)
                 .map(target -> transferTo(target).thenApply(_ -> true))
                 .orElseGet(() -> CompletableFuture.completedFuture(false)));
   }
 
-  private static <T> CompletableFuture<T> failedWithStopped() {
+  private static <T> CompletableFuture<T> stoppedErrorFuture() {
     return CompletableFuture.failedFuture(new RequestFailed(WireError.STOPPED));
   }
 }

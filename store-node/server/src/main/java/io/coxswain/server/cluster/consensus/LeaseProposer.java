@@ -9,14 +9,14 @@ import io.coxswain.raft.Payload;
 import io.coxswain.server.base.lane.Mailbox;
 import io.coxswain.server.statemachine.contract.ClusterRole;
 import io.coxswain.server.statemachine.contract.RequestKind;
-import io.coxswain.server.statemachine.lease.LeaseAuthority;
+import io.coxswain.server.statemachine.lease.LeaseRaftOperations;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Confirms leadership for the lessor and proposes its revocations and checkpoints.
-public final class LeaseProposer implements LeaseAuthority {
+public final class LeaseProposer implements LeaseRaftOperations {
   /// The most lease checkpoints in one Raft entry, which limits the entry to about 7 KB.
   private static final int CHECKPOINTS_PER_ENTRY = 400;
 

@@ -1,8 +1,8 @@
 package io.coxswain.server.cluster.consensus;
 
 import io.coxswain.api.error.WireError;
-import io.coxswain.server.statemachine.apply.Callers;
 import io.coxswain.server.statemachine.apply.Outcome;
+import io.coxswain.server.statemachine.apply.WaitingClients;
 import io.coxswain.server.statemachine.contract.Membership;
 import io.coxswain.server.statemachine.contract.Proposals;
 import io.coxswain.server.statemachine.membership.MemberList;
@@ -14,7 +14,7 @@ public record PendingCalls(
     long memberId,
     PendingRequests<Proposals.Applied> requests,
     PendingRequests<Membership.Snapshot> changes)
-    implements Callers.AwaitedRequests {
+    implements WaitingClients.AwaitedRequests {
   /// The limit on pending requests, far above what a busy member has in flight. Further requests
   /// are rejected.
   private static final int COUNT_MAX = 50_000;

@@ -33,13 +33,13 @@ public final class ForwardClient implements PeerCalls {
 
   @Override
   public CompletableFuture<Long> renewLease(long leader, long leaseId) {
-    return call(leader, ForwardCodec.renewalRequest(leaseId))
+    return call(leader, ForwardCodec.encodeLeaseRenewalRequest(leaseId))
         .thenApply(reply -> reply.getLeaseRenewal().getTtlSeconds(0));
   }
 
   @Override
   public CompletableFuture<Optional<TimeToLive>> timeToLive(long leader, long leaseId) {
-    return call(leader, ForwardCodec.timeToLiveRequest(leaseId))
+    return call(leader, ForwardCodec.encodeTimeToLiveRequest(leaseId))
         .thenApply(ForwardCodec::timeToLiveReply);
   }
 
@@ -49,7 +49,7 @@ public final class ForwardClient implements PeerCalls {
     return ForwardCodec.failOnError(
             transport.forward(
                 member,
-                ForwardCodec.hashRequest(revision),
+                ForwardCodec.encodeHashRequest(revision),
                 deadlines.hashTimeout(member, localDuration)))
         .thenApply(ForwardCodec::hashReply);
   }
@@ -67,7 +67,7 @@ public final class ForwardClient implements PeerCalls {
   @Override
   public CompletableFuture<FeatureSupport> queryFeatureSupport(long member) {
     return transport
-        .forward(member, ForwardCodec.featuresRequest(), deadlines.peerCallTimeout(member))
+        .forward(member, ForwardCodec.encodeFeaturesRequest(), deadlines.peerCallTimeout(member))
         .thenApply(ForwardCodec::decodeFeatureSupport);
   }
 

@@ -32,13 +32,13 @@ public final class ForwardCodec {
 
   private ForwardCodec() {}
 
-  static ForwardRequest renewalRequest(long leaseId) {
+  static ForwardRequest encodeLeaseRenewalRequest(long leaseId) {
     return ForwardRequest.newBuilder()
         .setLeaseRenewal(LeaseRenewal.newBuilder().addLeaseIds(leaseId))
         .build();
   }
 
-  static ForwardRequest featuresRequest() {
+  static ForwardRequest encodeFeaturesRequest() {
     return ForwardRequest.newBuilder()
         .setFeatureInspection(FeatureInspection.getDefaultInstance())
         .build();
@@ -53,7 +53,7 @@ public final class ForwardCodec {
     return reply.getFeatureSupport();
   }
 
-  static ForwardRequest timeToLiveRequest(long leaseId) {
+  static ForwardRequest encodeTimeToLiveRequest(long leaseId) {
     return ForwardRequest.newBuilder()
         .setLeaseInspection(LeaseInspection.newBuilder().setLeaseId(leaseId))
         .build();
@@ -94,7 +94,7 @@ public final class ForwardCodec {
         : OptionalLong.empty();
   }
 
-  static ForwardReply renewalReply(long ttlSeconds) {
+  static ForwardReply encodeLeaseRenewalReply(long ttlSeconds) {
     return ForwardReply.newBuilder()
         .setLeaseRenewal(LeaseRenewalResult.newBuilder().addTtlSeconds(ttlSeconds))
         .build();
@@ -118,7 +118,7 @@ public final class ForwardCodec {
             new TimeToLive(result.getRemainingTtlSeconds(), result.getGrantedTtlSeconds()));
   }
 
-  static ForwardReply verdictReply(ReconfigCheck.Verdict verdict) {
+  static ForwardReply encodeVerdict(ReconfigCheck.Verdict verdict) {
     return switch (verdict) {
       case ReconfigCheck.Verdict.Allowed _ ->
           ForwardReply.newBuilder()
@@ -132,7 +132,7 @@ public final class ForwardCodec {
     };
   }
 
-  static ForwardRequest hashRequest(long revision) {
+  static ForwardRequest encodeHashRequest(long revision) {
     return ForwardRequest.newBuilder()
         .setHashInspection(HashInspection.newBuilder().setRevision(revision))
         .build();

@@ -48,7 +48,7 @@ public record ForwardHandler(
       case LEASE_RENEWAL ->
           lessor
               .renew(request.getLeaseRenewal().getLeaseIds(0))
-              .thenApply(ForwardCodec::renewalReply);
+              .thenApply(ForwardCodec::encodeLeaseRenewalReply);
       case LEASE_INSPECTION ->
           lessor
               .timeToLive(request.getLeaseInspection().getLeaseId())
@@ -79,7 +79,7 @@ public record ForwardHandler(
         wire.getRequestId(),
         change.get(),
         ForwardCodec.expectedIndex(wire),
-        verdict -> reply.complete(ForwardCodec.verdictReply(verdict)));
+        verdict -> reply.complete(ForwardCodec.encodeVerdict(verdict)));
     return reply;
   }
 

@@ -63,6 +63,6 @@ public final class LeaseForwarding implements LeaseReads {
 
   @Override
   public List<Long> list() {
-    return lessor.list();
+    return lessor.leaseIds();
   }
 }

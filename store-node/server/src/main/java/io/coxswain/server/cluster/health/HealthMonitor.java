@@ -38,7 +38,7 @@ public final class HealthMonitor implements Lane<RaftStatus> {
   private final Clock clock;
   private final HealthObserver observer;
   private final HealthHistory history;
-  private final HealthMoves moves;
+  private final HealthLeaderTransfers moves;
   private volatile Health health = Health.getDefaultInstance();
   private RaftStatus status;
   private boolean awaitsStatus;
@@ -69,7 +69,7 @@ public final class HealthMonitor implements Lane<RaftStatus> {
         new HealthHistory(
             id -> MemberNames.of(member.members().get()).getOrDefault(id, Long.toHexString(id)),
             clock);
-    this.moves = new HealthMoves(member.consensus());
+    this.moves = new HealthLeaderTransfers(member.consensus());
     this.checkedNanos = clock.nanoTime();
     this.dueNanos = checkedNanos + intervalNanos();
   }

@@ -8,7 +8,7 @@ import io.coxswain.raft.RaftStatus;
 import io.coxswain.raft.RoleKind;
 import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.cluster.peer.HealthLinks;
-import io.coxswain.server.cluster.peer.Reception;
+import io.coxswain.server.cluster.peer.PeerActivityRecorder;
 import io.coxswain.server.cluster.timing.Deadlines;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -45,7 +45,7 @@ final class HealthObserver {
   /// @param paused whether a process pause delayed this check
   Observation observe(RaftStatus status, Health before, long nowMillis, boolean paused) {
     long deadline = deadlines.progressTimeout().toMillis();
-    Map<Long, Reception.PeerActivity> activity = network.drainPeerActivity();
+    Map<Long, PeerActivityRecorder.PeerActivity> activity = network.drainPeerActivity();
     long proposed = status.role() == RoleKind.LEADER ? status.lastIndex() : 0;
     HealthReport.Builder own =
         HealthReport.newBuilder()
@@ -68,7 +68,7 @@ final class HealthObserver {
 
     Set<Long> refusing = new HashSet<>();
     long committed = status.commit();
-    for (Map.Entry<Long, Reception.PeerActivity> peer : activity.entrySet()) {
+    for (Map.Entry<Long, PeerActivityRecorder.PeerActivity> peer : activity.entrySet()) {
       committed = Math.max(committed, peer.getValue().appliedIndex());
       if (peer.getValue().refusing()) {
         refusing.add(peer.getKey());
@@ -88,10 +88,10 @@ final class HealthObserver {
 
   /// Updates each link's tracker, and returns whether any link has just started to look blocked.
   private boolean updateLinkTrackers(
-      long self, Map<Long, Reception.PeerActivity> activity, boolean paused) {
+      long self, Map<Long, PeerActivityRecorder.PeerActivity> activity, boolean paused) {
     links.keySet().retainAll(activity.keySet());
     boolean suspect = false;
-    for (Map.Entry<Long, Reception.PeerActivity> peer : activity.entrySet()) {
+    for (Map.Entry<Long, PeerActivityRecorder.PeerActivity> peer : activity.entrySet()) {
       LinkTracker link =
           links.computeIfAbsent(
               peer.getKey(),
@@ -103,10 +103,10 @@ final class HealthObserver {
 
   /// The highest index that a quorum of voters has applied, not counting this member.
   private static long indexAppliedByQuorum(
-      List<Long> voters, Map<Long, Reception.PeerActivity> activity) {
+      List<Long> voters, Map<Long, PeerActivityRecorder.PeerActivity> activity) {
     long[] applied = new long[voters.size()];
     for (int i = 0; i < applied.length; i++) {
-      Reception.PeerActivity peer = activity.get(voters.get(i));
+      PeerActivityRecorder.PeerActivity peer = activity.get(voters.get(i));
       applied[i] = peer == null ? 0 : peer.appliedIndex();
     }
     Arrays.sort(applied);

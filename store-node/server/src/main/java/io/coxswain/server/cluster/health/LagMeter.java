@@ -16,19 +16,19 @@ final class LagMeter {
   private long lastReached;
   private long progressMillis;
 
-  Lag update(long target, long reached, long nowMillis) {
-    boolean stuck = reached == lastReached;
+  Lag update(long targetIndex, long reachedIndex, long nowMillis) {
+    boolean stuck = reachedIndex == lastReached;
     if (!stuck || missing.isEmpty()) {
-      lastReached = reached;
+      lastReached = reachedIndex;
       progressMillis = nowMillis;
     }
     // The target index can decrease, for example when a new leader truncates the log.
-    missing.removeIf(mark -> mark.index() <= reached || mark.index() > target);
-    if (target <= reached) {
+    missing.removeIf(mark -> mark.index() <= reachedIndex || mark.index() > targetIndex);
+    if (targetIndex <= reachedIndex) {
       return Lag.NONE;
     }
-    if (missing.isEmpty() || missing.getLast().index() < target) {
-      missing.add(new Mark(target, nowMillis));
+    if (missing.isEmpty() || missing.getLast().index() < targetIndex) {
+      missing.add(new Mark(targetIndex, nowMillis));
     }
     if (missing.size() > MARKS_MAX) {
       missing.removeFirst();

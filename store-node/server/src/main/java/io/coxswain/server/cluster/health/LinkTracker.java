@@ -4,7 +4,7 @@ import io.coxswain.api.telemetry.HealthReport;
 import io.coxswain.api.telemetry.LinkHealth;
 import io.coxswain.api.telemetry.LinkHealth.State;
 import io.coxswain.diagnosis.health.Connectivity;
-import io.coxswain.server.cluster.peer.Reception;
+import io.coxswain.server.cluster.peer.PeerActivityRecorder;
 import java.util.Optional;
 
 /// Derives the state of the link to one peer from the traffic received from it. Time is measured in
@@ -44,13 +44,13 @@ final class LinkTracker {
   /// just become late while the control connection still works.
   ///
   /// @param paused whether this process was paused, and so cannot tell if the link was stable
-  boolean recordActivity(Reception.PeerActivity activity, boolean paused) {
+  boolean recordActivity(PeerActivityRecorder.PeerActivity activity, boolean paused) {
     everHeard |= activity.control();
     controlSilence = activity.control() ? 0 : controlSilence + 1;
     appendSilence = activity.append() ? 0 : appendSilence + 1;
     reportAge = activity.report().isPresent() ? 0 : reportAge + 1;
     report = reportAge < LATE_CHECKS ? activity.report().or(() -> report) : Optional.empty();
-    stableChecks = isLate() || probe.isFailing() || paused ? 0 : stableChecks + 1;
+    stableChecks = isTrafficOverdue() || probe.isFailing() || paused ? 0 : stableChecks + 1;
 
     boolean wasSuspect = suspect;
     State theirs = stateReportedByPeer();
@@ -69,7 +69,9 @@ final class LinkTracker {
     }
     blockedByMtu =
         probe.isFailing()
-            && (blockedByMtu || isBlocked() || stateReportedByPeer() == State.BLOCKED);
+            && (blockedByMtu
+                || isAppendConnectionBlocked()
+                || stateReportedByPeer() == State.BLOCKED);
     return LinkHealth.newBuilder()
         .setMemberId(peer)
         .setState(state())
@@ -86,20 +88,20 @@ final class LinkTracker {
     if (controlSilence >= BROKEN_CHECKS) {
       return State.SILENT;
     }
-    if (isBlocked() || blockedByMtu) {
+    if (isAppendConnectionBlocked() || blockedByMtu) {
       return State.BLOCKED;
     }
-    if (isLate()) {
+    if (isTrafficOverdue()) {
       return State.LATE;
     }
     return stableChecks >= STABLE_CHECKS && probe.hasPassed() ? State.VERIFIED : State.UP;
   }
 
-  private boolean isBlocked() {
+  private boolean isAppendConnectionBlocked() {
     return appendSilence >= BROKEN_CHECKS && controlSilence < LATE_CHECKS;
   }
 
-  private boolean isLate() {
+  private boolean isTrafficOverdue() {
     return !everHeard || Math.max(controlSilence, appendSilence) >= LATE_CHECKS;
   }
 

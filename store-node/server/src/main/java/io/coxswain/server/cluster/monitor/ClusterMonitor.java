@@ -164,7 +164,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
     roundAtNanos = clock.nanoTime() + ROUND_NANOS;
     if (!published.isDone() && publishesInFlight == 0) {
       publishAttributes();
-    } else if (!published.isDone() && isPublishOverdue()) {
+    } else if (!published.isDone() && shouldRepublishAttributes()) {
       republishDelayNanos *= 2;
       publishAttributes();
     } else if (published.isDone() && publishesInFlight == 0) {
@@ -176,7 +176,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
     runLeaderTasks();
     member.timingFlags().applyChange(appliedTiming(), member.view().get().term());
     countTenantHistory();
-    endStaleStreams();
+    endStreamsIfLeaderlessOrFenced();
   }
 
   private Timing appliedTiming() {
@@ -199,7 +199,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   ///
   /// A retry waits for the linearizable read at startup. Once that read succeeds, the member is
   /// neither partitioned nor lagging, so a duplicate proposal is harmless.
-  private boolean isPublishOverdue() {
+  private boolean shouldRepublishAttributes() {
     return readConfirmed
         && member.view().get().leader() != member.id()
         && clock.nanoTime() - publishedAtNanos >= republishDelayNanos;
@@ -307,7 +307,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
     consensus.offer(new ConsensusEvent.ProposeAsLeader(actingTerm, List.of(payload)));
   }
 
-  private void endStaleStreams() {
+  private void endStreamsIfLeaderlessOrFenced() {
     ConsensusView view = member.view().get();
     boolean leaderless =
         view.leader() == 0

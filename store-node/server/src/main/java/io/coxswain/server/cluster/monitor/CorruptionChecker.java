@@ -85,7 +85,7 @@ public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
   /// Fails if the local hash fails.
   ///
   /// @param revision the revision to compare, or 0 for the current one
-  public CompletableFuture<HashComparison> compare(long revision) {
+  public CompletableFuture<HashComparison> compareHashes(long revision) {
     long began = clock.nanoTime();
     return member
         .hashes()
@@ -153,23 +153,24 @@ public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
     }
   }
 
-  private void startComparison(long compaction) {
+  private void startComparison(long compactedRevision) {
     if (!member.isLeader().getAsBoolean()) {
       return;
     }
     comparing = true;
     var _ =
-        compare(compaction)
+        compareHashes(compactedRevision)
             .handle((comparison, failure) ->
                 mailbox.offerUrgent(
                     new Event.Compared(
-                        compaction, failure == null ? Optional.of(comparison) : Optional.empty())));
+                        compactedRevision,
+                        failure == null ? Optional.of(comparison) : Optional.empty())));
   }
 
-  private void onCompared(long compaction, HashComparison comparison) {
+  private void onCompared(long compactedRevision, HashComparison comparison) {
     comparison.corruptMembers().forEach(corruptId -> raiseCorruptAlarm(corruptId, comparison));
     if (comparison.isComplete()) {
-      comparedCompaction = Math.max(comparedCompaction, compaction);
+      comparedCompaction = Math.max(comparedCompaction, compactedRevision);
       LOG.atDebug()
           .addKeyValue("members", comparison.memberCount())
           .log("compared the members' data hashes");

@@ -112,12 +112,13 @@ public final class DamageMonitor implements Lane<DamageMonitor.Probed> {
     }
     RaftStatus status = probed.status().get();
     long intactVoters = status.conf().voters().stream().filter(probed.intact()::contains).count();
-    boolean dispensable =
+    boolean othersHaveQuorum =
         intactVoters >= Quorum.sizeFor(Math.max(1, status.conf().voters().size()));
     if (status.leader() == status.id()) {
-      chooseSuccessor(status, probed.intact(), dispensable).ifPresent(member.transferTo()::accept);
-    } else if (dispensable && status.leader() != MemberId.NONE) {
-      throw StateFaults.damaged(damage.get());
+      chooseSuccessor(status, probed.intact(), othersHaveQuorum)
+          .ifPresent(member.transferTo()::accept);
+    } else if (othersHaveQuorum && status.leader() != MemberId.NONE) {
+      throw StateFaults.corruptStoreFault(damage.get());
     }
   }
 
@@ -126,11 +127,11 @@ public final class DamageMonitor implements Lane<DamageMonitor.Probed> {
   /// only if the intact voters form a quorum. Otherwise it would transfer leadership back to this
   /// member.
   private static Optional<Long> chooseSuccessor(
-      RaftStatus status, Set<Long> intact, boolean dispensable) {
+      RaftStatus status, Set<Long> intactVoters, boolean othersHaveQuorum) {
     return status.progress().entrySet().stream()
-        .filter(peer -> intact.contains(peer.getKey()))
+        .filter(peer -> intactVoters.contains(peer.getKey()))
         .filter(peer -> peer.getValue().match() >= status.commit())
-        .filter(peer -> dispensable || !peer.getValue().rankedLast())
+        .filter(peer -> othersHaveQuorum || !peer.getValue().rankedLast())
         .min(Map.Entry.comparingByValue(Comparator.comparing(RaftStatus.PeerProgress::rankedLast)))
         .map(Map.Entry::getKey);
   }

@@ -47,7 +47,7 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
   private final NoSpaceAlarm alarm;
   private final FullDiskMarker marker;
   private final GrowthMeter growth;
-  private final SpaceReclaim reclaim;
+  private final SpaceReclaimer reclaim;
   private final AtomicLong writtenBytes = new AtomicLong();
   private final AtomicBoolean checkRequested = new AtomicBoolean();
   private volatile boolean low;
@@ -79,7 +79,7 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
       long id,
       Proposals proposals,
       Supplier<List<AlarmMember>> alarms,
-      SpaceReclaim.Files files,
+      SpaceReclaimer.Files files,
       BooleanSupplier keysFillMemory) {}
 
   /// The monitor's configuration.
@@ -116,7 +116,7 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
     this.clock = clock;
     this.alarm = new NoSpaceAlarm(member.id(), member.alarms(), member.proposals());
     this.growth = new GrowthMeter(clock.nanoTime());
-    this.reclaim = new SpaceReclaim(member.files(), clock);
+    this.reclaim = new SpaceReclaimer(member.files(), clock);
     // The disk's capacity is unknown until the first check, which is due at once and replaces this
     // margin.
     this.margin = rules.margins().apply(0);
@@ -125,7 +125,7 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
   }
 
   /// Whether free space is too low to accept writes. Thread-safe.
-  public boolean isLow() {
+  public boolean isSpaceLow() {
     return low;
   }
 

@@ -55,7 +55,7 @@ public final class FeatureLevels {
   private record Response(Member member, Optional<FeatureSupport> support) {
     boolean supports(FeatureLevel level) {
       return support
-          .filter(it -> FeatureLevel.numberOf(it.getLevel()) >= level.number())
+          .filter(it -> FeatureLevel.decodeNumber(it.getLevel()) >= level.number())
           .isPresent();
     }
 
@@ -69,7 +69,7 @@ public final class FeatureLevels {
           .formatted(
               member.name().isEmpty() ? id : "%s (%s)".formatted(member.name(), id),
               support
-                  .map(it -> "supports only level " + FeatureLevel.numberOf(it.getLevel()))
+                  .map(it -> "supports only level " + FeatureLevel.decodeNumber(it.getLevel()))
                   .orElse("does not respond"));
     }
   }

@@ -33,14 +33,14 @@ public final class GrowthMeter {
     }
     int apart = minutes.size() - WINDOW_MINUTES;
     if (apart >= WINDOW_MINUTES) {
-      long grown = peakFrom(apart) - peakFrom(0);
+      long grown = peakBytesInWindow(apart) - peakBytesInWindow(0);
       bytesPerHour = Optional.of(grown * MINUTES_PER_HOUR / apart);
     }
   }
 
-  private long peakFrom(int from) {
+  private long peakBytesInWindow(int startMinute) {
     return minutes.stream()
-        .skip(from)
+        .skip(startMinute)
         .limit(WINDOW_MINUTES)
         .mapToLong(Long::longValue)
         .max()

@@ -5,9 +5,9 @@ import io.coxswain.server.cluster.state.AppliedState;
 import io.coxswain.server.cluster.state.StateFlusher;
 import java.io.IOException;
 
-/// Implements [SpaceReclaim.Files] with the applied state and its flusher lane.
+/// Implements [SpaceReclaimer.Files] with the applied state and its flusher lane.
 public record StateFiles(AppliedState state, Mailbox<StateFlusher.Task> flusher)
-    implements SpaceReclaim.Files {
+    implements SpaceReclaimer.Files {
   @Override
   public long unflushedBytes() {
     return state.unflushedBytes();

@@ -38,7 +38,7 @@ public final class AddressBook {
 
   /// Learns the addresses of a peer that opened a stream, if its member list is newer. Returns
   /// whether they changed.
-  public synchronized boolean learnFrom(Route route) {
+  public synchronized boolean learnCallerUrls(Route route) {
     long id = route.getFromId();
     boolean newer = route.getMembershipIndex() > membershipIndex && route.getPeerUrlsCount() > 0;
     if (!newer || (callers.size() >= CALLERS_MAX && !callers.containsKey(id))) {

@@ -34,9 +34,9 @@ final class CallerSocket implements ServerInterceptor {
 
     /// Returns the address that the caller reports, if a sidecar hides the socket's real address
     /// and the reported one is a unicast address of another host.
-    Optional<InetAddress> addressBehindSidecar(byte[] stated) {
+    Optional<InetAddress> addressBehindSidecar(byte[] reportedAddress) {
       try {
-        InetAddress caller = InetAddress.getByAddress(stated);
+        InetAddress caller = InetAddress.getByAddress(reportedAddress);
         boolean unicast =
             !caller.isAnyLocalAddress()
                 && !caller.isMulticastAddress()

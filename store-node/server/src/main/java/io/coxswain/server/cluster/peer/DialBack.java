@@ -54,7 +54,7 @@ final class DialBack {
     }
   }
 
-  boolean owns(LinkConnection other) {
+  boolean ownsConnection(LinkConnection other) {
     return connection == other;
   }
 
@@ -65,7 +65,7 @@ final class DialBack {
 
   /// Closes the connection if it has received nothing for longer than `silence`.
   void closeIfSilent(long nowNanos, Duration silence) {
-    if (connection != null && connection.silentNanos(nowNanos, true) > silence.toNanos()) {
+    if (connection != null && connection.responseOverdueNanos(nowNanos, true) > silence.toNanos()) {
       closeConnection();
     }
   }

@@ -53,22 +53,22 @@ final class Dialer {
     return channels;
   }
 
-  /// @param pinned supplies an IP address to use instead of DNS; queried before each lookup
+  /// @param addressOverride supplies an IP address to use instead of DNS; queried before each lookup
   /// @param group runs the channel's connection and calls
   ManagedChannel newChannel(
-      URI address, Supplier<Optional<InetAddress>> pinned, EventLoopGroup group) {
-    return newChannel(address, pinned, group, _ -> {});
+      URI address, Supplier<Optional<InetAddress>> addressOverride, EventLoopGroup group) {
+    return newChannel(address, addressOverride, group, _ -> {});
   }
 
-  /// @param sockets receives each TCP socket that the channel creates
+  /// @param socketListener receives each TCP socket that the channel creates
   ManagedChannel newChannel(
       URI address,
-      Supplier<Optional<InetAddress>> pinned,
+      Supplier<Optional<InetAddress>> addressOverride,
       EventLoopGroup group,
-      Consumer<Channel> sockets) {
+      Consumer<Channel> socketListener) {
     return channels.add(
-        configureTls(newChannelBuilder(address, sockets), address)
-            .setNameResolverArg(PeerNames.PINNED, pinned)
+        configureTls(newChannelBuilder(address, socketListener), address)
+            .setNameResolverArg(PeerNameResolverProvider.PINNED, addressOverride)
             .eventLoopGroup(group)
             .directExecutor()
             .withOption(
@@ -120,22 +120,23 @@ final class Dialer {
 
   /// Creates a channel builder for a TCP or unix socket URL. For a unix socket, the server's
   /// certificate must name the URL's host, or `localhost` if the URL has only a path.
-  private static NettyChannelBuilder newChannelBuilder(URI address, Consumer<Channel> sockets) {
+  private static NettyChannelBuilder newChannelBuilder(
+      URI address, Consumer<Channel> socketListener) {
     Optional<String> file = Endpoint.socketFile(address);
     if (file.isEmpty()) {
       ChannelFactory<Channel> tcp =
           new ReflectiveChannelFactory<>(Sockets.clientChannelType(false));
-      return NettyChannelBuilder.forTarget(PeerNames.target(endpoint(address)))
+      return NettyChannelBuilder.forTarget(PeerNameResolverProvider.grpcTarget(endpoint(address)))
           .channelFactory(() -> {
             Channel socket = tcp.newChannel();
-            sockets.accept(socket);
+            socketListener.accept(socket);
             return socket;
           });
     }
     DomainSocketAddress socket = new DomainSocketAddress(file.get());
     return NettyChannelBuilder.forAddress(socket)
         .channelType(Sockets.clientChannelType(true), DomainSocketAddress.class)
-        .withOption(ChannelOption.SO_KEEPALIVE, Sockets.keepAlive(socket))
+        .withOption(ChannelOption.SO_KEEPALIVE, Sockets.keepAliveOption(socket))
         .overrideAuthority(Objects.requireNonNullElse(address.getHost(), "localhost"));
   }
 
@@ -153,7 +154,7 @@ final class Dialer {
   }
 
   /// Whether the URL has a host name, as opposed to an IP address or a unix socket.
-  static boolean needsLookup(URI address) {
+  static boolean needsDnsLookup(URI address) {
     return Endpoint.socketFile(address).isEmpty()
         && Endpoint.of(address)
             .filter(given -> !InetAddresses.isInetAddress(given.host()))
@@ -170,7 +171,7 @@ final class Dialer {
   static boolean isConnectionRefused(Throwable failure) {
     @Nullable Throwable cause = failure;
     while (cause != null) {
-      if (cause instanceof ConnectException && isRefusal(cause.getMessage())) {
+      if (cause instanceof ConnectException && isConnectionRefusedMessage(cause.getMessage())) {
         return true;
       }
       cause = cause.getCause();
@@ -178,7 +179,7 @@ final class Dialer {
     return false;
   }
 
-  private static boolean isRefusal(@Nullable String message) {
+  private static boolean isConnectionRefusedMessage(@Nullable String message) {
     return message != null && message.contains("Connection refused");
   }
 }

@@ -28,7 +28,7 @@ final class FrameDetector extends ByteToMessageDecoder {
 
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
-    negotiation.holdOrPass(context, event);
+    negotiation.holdIfNegotiationEvent(context, event);
   }
 
   @Override

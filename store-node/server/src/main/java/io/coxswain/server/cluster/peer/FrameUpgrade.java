@@ -31,7 +31,7 @@ final class FrameUpgrade {
   /// interval while the link is up.
   void tick(LinkConnection current, long nowNanos) {
     if (attempt != null) {
-      if (attempt.silentNanos(nowNanos, true)
+      if (attempt.responseOverdueNanos(nowNanos, true)
           > context.settings().deadlines().redialTimeout().toNanos()) {
         onFailure(Status.UNAVAILABLE.withDescription("it does not respond"));
       }
@@ -47,7 +47,7 @@ final class FrameUpgrade {
     }
   }
 
-  boolean owns(LinkConnection connection) {
+  boolean ownsConnection(LinkConnection connection) {
     return connection == attempt;
   }
 

@@ -15,7 +15,7 @@ public interface HealthLinks {
   void broadcast(HealthReport report);
 
   /// Returns the traffic seen from each peer since the previous call, by member ID.
-  Map<Long, Reception.PeerActivity> drainPeerActivity();
+  Map<Long, PeerActivityRecorder.PeerActivity> drainPeerActivity();
 
   /// Sends a request to one member. Fails if there is no response in time.
   CompletableFuture<ForwardReply> forward(long to, ForwardRequest request, Duration timeout);

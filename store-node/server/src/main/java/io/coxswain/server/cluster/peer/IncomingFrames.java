@@ -45,13 +45,13 @@ final class IncomingFrames extends SimpleChannelInboundHandler<Envelope>
   @Override
   protected void channelRead0(ChannelHandlerContext context, Envelope envelope) {
     switch (state) {
-      case NEW -> moveToLoop(envelope);
+      case NEW -> switchEventLoop(envelope);
       case MOVING -> close();
       case OPEN -> stream.onNext(envelope);
     }
   }
 
-  private void moveToLoop(Envelope first) {
+  private void switchEventLoop(Envelope first) {
     state = State.MOVING;
     handshakeTimeout.cancel(false);
     var _ =

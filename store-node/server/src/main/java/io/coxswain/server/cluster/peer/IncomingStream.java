@@ -73,7 +73,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
     long arrivedNanos = clock.nanoTime();
     checksumRequired |= envelope.hasCrc32C();
     if (checksumRequired != envelope.hasCrc32C() || EnvelopeCodec.isDamaged(envelope)) {
-      service.meter(peer).ifPresent(meter -> meter.recordChecksumFailure(arrivedNanos));
+      service.linkMeter(peer).ifPresent(meter -> meter.recordChecksumFailure(arrivedNanos));
       log.warn(
           "received a peer message with a wrong checksum; closing the connection", peer, Map.of());
       reject(Checksums.DAMAGED);
@@ -101,7 +101,9 @@ final class IncomingStream implements StreamObserver<Envelope> {
       deliver(envelope);
     }
     if (envelope.hasProbe() || !envelope.hasMessage()) {
-      service.meter(peer).ifPresent(meter -> recordLiveness(meter.reception(), envelope));
+      service
+          .linkMeter(peer)
+          .ifPresent(meter -> recordLiveness(meter.activityRecorder(), envelope));
     }
     if (envelope.hasProbe()) {
       echoProbe(envelope.getProbe(), arrivedNanos);
@@ -110,7 +112,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
 
   /// Records the peer's activity for health checks. It subscribes to socket reads on every call,
   /// because this member's own link to the peer may be created after this stream.
-  private void recordLiveness(Reception reception, Envelope envelope) {
+  private void recordLiveness(PeerActivityRecorder reception, Envelope envelope) {
     service.socketReads().subscribe(origin, () -> reception.recordArrival(purpose));
     reception.recordArrival(purpose);
     if (purpose == Purpose.CONTROL && envelope.hasProbe()) {
@@ -122,7 +124,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
   }
 
   private void echoProbe(Probe probe, long arrivedNanos) {
-    Optional<LinkMeter> meter = service.meter(peer);
+    Optional<LinkMeter> meter = service.linkMeter(peer);
     meter.ifPresent(known -> {
       known.recordProbe(arrivedNanos, probe.getSettling());
       service.peerProgress().recordApplied(peer, route.getBootId(), probe.getAppliedIndex());
@@ -135,7 +137,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
               .setProbe(
                   Probe.newBuilder()
                       .setEchoNanos(probe.getSentNanos())
-                      .setSettling(meter.isEmpty() || meter.get().isSettling())
+                      .setSettling(meter.isEmpty() || meter.get().isStartingOrCatchingUp())
                       .setEchoHeldNanos(clock.nanoTime() - arrivedNanos))
               .build());
     }

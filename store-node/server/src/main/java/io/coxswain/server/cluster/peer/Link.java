@@ -105,7 +105,10 @@ final class Link {
   }
 
   private Optional<InetAddress> callerAddress() {
-    return context.callers().addressOf(peer).filter(_ -> Dialer.needsLookup(addresses.getFirst()));
+    return context
+        .callers()
+        .addressOf(peer)
+        .filter(_ -> Dialer.needsDnsLookup(addresses.getFirst()));
   }
 
   private LinkConnection dialCallerAddress(InetAddress caller) {
@@ -116,7 +119,7 @@ final class Link {
   }
 
   /// Switches to the dial-back connection, which responded before the dial by name.
-  private void adoptDialBack(LinkConnection next, Route route) {
+  private void switchToDialBack(LinkConnection next, Route route) {
     if (!isExpectedPeer(route)) {
       dialBack.closeConnection();
       return;
@@ -132,17 +135,17 @@ final class Link {
 
   /// Sets the addresses to dial in rotation. A working connection is used until its replacement is
   /// up.
-  void connect(List<URI> next) {
+  void connect(List<URI> urls) {
     loop.execute(() -> {
       boolean first = addresses.isEmpty();
-      boolean keep = addresses.equals(next);
-      addresses = List.copyOf(next);
+      boolean keep = addresses.equals(urls);
+      addresses = List.copyOf(urls);
       nextAddressIndex = 0;
       if (first) {
         scheduleTick();
         dial();
       } else if (!keep && up) {
-        dialSuccessor();
+        dialNewAddress();
       } else if (!keep) {
         dialBack.closeConnection();
         onBroken(connection, Status.CANCELLED.withDescription("its addresses have changed"));
@@ -157,7 +160,7 @@ final class Link {
       return false;
     }
     if (drainScheduled.compareAndSet(false, true)) {
-      loop.execute(this::drain);
+      loop.execute(this::drainSendQueue);
     }
     return true;
   }
@@ -182,7 +185,7 @@ final class Link {
       if (ticks != null) {
         ticks.cancel(false);
       }
-      drain();
+      drainSendQueue();
       LinkConnection last = connection;
       connection = null;
       if (last != null && up) {
@@ -192,7 +195,7 @@ final class Link {
       }
       markDown();
       // The link is closed, so this call only closes a pending replacement connection.
-      dialSuccessor();
+      dialNewAddress();
     });
   }
 
@@ -208,7 +211,7 @@ final class Link {
   }
 
   /// Dials a new address while the old connection stays in use, so that no queued message is lost.
-  private void dialSuccessor() {
+  private void dialNewAddress() {
     upgrade.cancelAttempt();
     LinkConnection before = successor;
     if (before != null) {
@@ -231,7 +234,7 @@ final class Link {
 
   /// Switches to the connection to the peer's new address after its handshake. If a different
   /// process responded, the old connection is treated as broken.
-  private void switchToSuccessor(LinkConnection next, Route route) {
+  private void switchToNewAddress(LinkConnection next, Route route) {
     LinkConnection before = connection;
     long now = context.clock().nanoTime();
     if (before == null || route.getBootId() != bootId || route.getFromId() != peer) {
@@ -244,7 +247,7 @@ final class Link {
     replaceConnection(before, next, route);
   }
 
-  private void upgradeTo(LinkConnection next, Route route) {
+  private void upgradeToFrames(LinkConnection next, Route route) {
     if (connection != null && isExpectedPeer(route) && route.getBootId() == bootId) {
       upgrade.onSuccess();
       replaceConnection(connection, next, route);
@@ -259,7 +262,7 @@ final class Link {
     next.onHandshake(route, context.clock().nanoTime());
     pinnedTo = next.pinnedAddress();
     closeGracefully(before);
-    drain();
+    drainSendQueue();
   }
 
   /// Closes a connection gracefully, or by force after the linger timeout.
@@ -269,7 +272,7 @@ final class Link {
     var _ = loop.schedule(last::close, linger, TimeUnit.NANOSECONDS);
   }
 
-  private void drain() {
+  private void drainSendQueue() {
     drainScheduled.set(false);
     LinkConnection current = connection;
     if (current == null || !up) {
@@ -290,7 +293,7 @@ final class Link {
 
   private void send(LinkConnection over, Envelope.Builder envelope, boolean probe) {
     long now = context.clock().nanoTime();
-    meter.recordSent(over.send(envelope, probe, meter.isSettling(), now));
+    meter.recordSent(over.send(envelope, probe, meter.isStartingOrCatchingUp(), now));
   }
 
   private void scheduleTick() {
@@ -309,7 +312,7 @@ final class Link {
     if (up && purpose == Purpose.CONTROL) {
       current.reportTcpInfo(meter, now);
     }
-    if (current.silentNanos(now, queue.isEmpty())
+    if (current.responseOverdueNanos(now, queue.isEmpty())
         > context.settings().deadlines().redialTimeout().toNanos()) {
       onBroken(current, Status.UNAVAILABLE.withDescription("it does not respond"));
     } else if (up && current.isProbeDue(now) && current.isReady()) {
@@ -325,7 +328,7 @@ final class Link {
   void onReady(LinkConnection from) {
     runOnLoop(() -> {
       if (from == connection) {
-        drain();
+        drainSendQueue();
       }
     });
   }
@@ -333,11 +336,11 @@ final class Link {
   void onEnvelope(LinkConnection from, Envelope envelope) {
     runOnLoop(() -> {
       if (from == successor && envelope.hasRoute()) {
-        switchToSuccessor(from, envelope.getRoute());
-      } else if (dialBack.owns(from)) {
-        adoptDialBack(from, envelope.getRoute());
-      } else if (upgrade.owns(from)) {
-        upgradeTo(from, envelope.getRoute());
+        switchToNewAddress(from, envelope.getRoute());
+      } else if (dialBack.ownsConnection(from)) {
+        switchToDialBack(from, envelope.getRoute());
+      } else if (upgrade.ownsConnection(from)) {
+        upgradeToFrames(from, envelope.getRoute());
       } else if (from == connection) {
         handleResponse(from, envelope);
       }
@@ -350,7 +353,7 @@ final class Link {
       completeHandshake(from, envelope.getRoute(), now);
     }
     if (envelope.hasProbe()) {
-      long roundTrip = from.onEcho(envelope.getProbe(), now);
+      long roundTrip = from.onProbeEcho(envelope.getProbe(), now);
       if (purpose == Purpose.CONTROL) {
         if (meter.isEchoLate(roundTrip)) {
           from.reportTcpInfoAfterLateEcho(meter, now);
@@ -369,10 +372,10 @@ final class Link {
     runOnLoop(() -> {
       if (from == successor) {
         logFailure(from.address(), status);
-        var _ = loop.schedule(this::dialSuccessor, backoff.nextDelayNanos(), TimeUnit.NANOSECONDS);
-      } else if (dialBack.owns(from)) {
+        var _ = loop.schedule(this::dialNewAddress, backoff.nextDelayNanos(), TimeUnit.NANOSECONDS);
+      } else if (dialBack.ownsConnection(from)) {
         dialBack.closeConnection();
-      } else if (upgrade.owns(from)) {
+      } else if (upgrade.ownsConnection(from)) {
         upgrade.onFailure(status);
       } else {
         onBroken(from, status);
@@ -435,7 +438,7 @@ final class Link {
     wasUp = false;
     markDown();
     boolean refused = Dialer.isConnectionRefused(status.asException());
-    meter.reception().setConnectionRefused(refused);
+    meter.activityRecorder().setConnectionRefused(refused);
     if (!first && refused && bootId != 0) {
       bootId = 0;
       listener.onPeerExited();

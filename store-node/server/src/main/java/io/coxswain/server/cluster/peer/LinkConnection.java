@@ -149,7 +149,7 @@ final class LinkConnection implements OutgoingStream.Listener {
   }
 
   /// Records an echo and returns its round-trip time.
-  long onEcho(Probe echo, long nowNanos) {
+  long onProbeEcho(Probe echo, long nowNanos) {
     lastHeardNanos = nowNanos;
     losses.recordEcho(echo.getEchoNanos());
     while (!unanswered.isEmpty() && unanswered.element() - echo.getEchoNanos() <= 0) {
@@ -169,7 +169,7 @@ final class LinkConnection implements OutgoingStream.Listener {
       losses.ignorePastRetransmissions(lastTcpInfo);
       return;
     }
-    meter.recordRetransmissions(nowNanos, losses.confirmLosses(lastTcpInfo, nowNanos));
+    meter.recordRetransmissions(nowNanos, losses.countNewLosses(lastTcpInfo, nowNanos));
     meter.recordTcpInfo(nowNanos, lastTcpInfo, direct);
   }
 
@@ -214,7 +214,7 @@ final class LinkConnection implements OutgoingStream.Listener {
 
   /// How long this connection has waited for the peer: for the handshake, an echo, or send buffer
   /// space. The time allowed for the handshake and the normal round-trip time are excluded.
-  long silentNanos(long nowNanos, boolean queueEmpty) {
+  long responseOverdueNanos(long nowNanos, boolean queueEmpty) {
     if (!handshakeDone) {
       Channel socket = stream.socket();
       Duration allowed =

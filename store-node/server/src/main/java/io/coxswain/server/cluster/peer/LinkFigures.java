@@ -29,7 +29,7 @@ public record LinkFigures(
   }
 
   /// The packet loss rate: TCP retransmissions per message sent, from 0 to 1.
-  public double loss() {
+  public double packetLossRate() {
     return telemetry.getLoss();
   }
 }

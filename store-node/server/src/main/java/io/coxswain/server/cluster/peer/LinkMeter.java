@@ -19,7 +19,7 @@ public final class LinkMeter {
   private final LinkObserver observer;
   private final Duration warmUp;
   private final RoundTrips roundTrips;
-  private final Reception reception = new Reception();
+  private final PeerActivityRecorder reception = new PeerActivityRecorder();
   private final AtomicLong connections = new AtomicLong();
   private volatile OptionalLong upSinceNanos = OptionalLong.empty();
   private volatile long bootId;
@@ -39,16 +39,16 @@ public final class LinkMeter {
     this.roundTrips = new RoundTrips(clock);
   }
 
-  Reception reception() {
+  PeerActivityRecorder activityRecorder() {
     return reception;
   }
 
-  /// @param boot the boot ID of the process that responded
-  public void markUp(long nowNanos, long boot) {
-    if (boot != bootId) {
+  /// @param peerBootId the boot ID of the process that responded
+  public void markUp(long nowNanos, long peerBootId) {
+    if (peerBootId != bootId) {
       roundTrips.setWarmUpEnd(nowNanos + warmUp.toNanos());
     }
-    bootId = boot;
+    bootId = peerBootId;
     reception.setConnectionRefused(false);
     connections.incrementAndGet();
     upSinceNanos = OptionalLong.of(nowNanos);
@@ -83,11 +83,11 @@ public final class LinkMeter {
   }
 
   /// Sets whether this member is starting or catching up.
-  public void setSettling(boolean value) {
+  public void setStartingOrCatchingUp(boolean value) {
     settling = value;
   }
 
-  boolean isSettling() {
+  boolean isStartingOrCatchingUp() {
     return settling;
   }
 

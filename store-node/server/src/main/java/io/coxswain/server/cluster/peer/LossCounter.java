@@ -34,7 +34,7 @@ final class LossCounter {
   }
 
   /// Returns the losses that were confirmed since the previous call.
-  long confirmLosses(TcpInfo kernel, long nowNanos) {
+  long countNewLosses(TcpInfo kernel, long nowNanos) {
     if (echoedNanos - suspectedSinceNanos < 0) {
       return 0;
     }

@@ -46,7 +46,7 @@ public interface MemberNetwork extends Network<Message>, HealthLinks, AutoClosea
   Map<Long, LinkFigures> linkStats();
 
   /// Tells the meters at both ends of each link whether this member is starting or catching up.
-  void setSettling(boolean settling);
+  void setStartingOrCatchingUp(boolean settling);
 
   /// Ends all connections.
   @Override

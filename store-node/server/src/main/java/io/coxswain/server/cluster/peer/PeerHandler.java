@@ -31,7 +31,7 @@ public interface PeerHandler {
   void onRemoved();
 
   /// Handles a forwarded request. Most kinds need this member to be the leader.
-  CompletableFuture<ForwardReply> onForward(ForwardRequest request);
+  CompletableFuture<ForwardReply> onForwardedRequest(ForwardRequest request);
 
   /// Returns what this member has recorded about another member.
   CompletableFuture<RecallReply> onMemberRecordQuery(RecallRequest request);

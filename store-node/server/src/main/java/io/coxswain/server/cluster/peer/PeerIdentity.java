@@ -21,8 +21,8 @@ public record PeerIdentity(
     this(clusterId, memberId, bootId, () -> FeatureLevel.LOWEST);
   }
 
-  PeerIdentity withLevel(Supplier<FeatureLevel> inForce) {
-    return new PeerIdentity(clusterId, memberId, bootId, inForce);
+  PeerIdentity withLevel(Supplier<FeatureLevel> currentLevel) {
+    return new PeerIdentity(clusterId, memberId, bootId, currentLevel);
   }
 
   /// Builds the route header for traffic from this member to `to`.
@@ -40,12 +40,12 @@ public record PeerIdentity(
   /// Returns a rejection if either this member or the sender of `route` does not support the
   /// other's current feature level.
   Optional<Status> checkFeatureLevels(Route route) {
-    long theirs = FeatureLevel.numberOf(route.getSupportedFeatureLevel());
+    long theirs = FeatureLevel.decodeNumber(route.getSupportedFeatureLevel());
     int inForce = level.get().number();
     if (theirs < inForce) {
       return Optional.of(Refusal.featureLevelUnsupported(route.getFromId(), theirs, inForce));
     }
-    long needed = FeatureLevel.numberOf(route.getFeatureLevel());
+    long needed = FeatureLevel.decodeNumber(route.getFeatureLevel());
     return FeatureLevel.HIGHEST.number() < needed
         ? Optional.of(
             Refusal.featureLevelUnsupported(memberId, FeatureLevel.HIGHEST.number(), needed))

@@ -61,11 +61,11 @@ public final class PeerMetrics implements LinkObserver {
   }
 
   /// The number of disconnects from each member, keyed by the label values of etcd's metric.
-  public Map<List<String>, Double> disconnects(String local) {
+  public Map<List<String>, Double> disconnectCounts(String localMemberId) {
     return disconnects.entrySet().stream()
         .collect(
             Collectors.toMap(
-                peer -> List.of(local, MemberId.format(peer.getKey())),
+                peer -> List.of(localMemberId, MemberId.format(peer.getKey())),
                 peer -> peer.getValue().doubleValue()));
   }
 

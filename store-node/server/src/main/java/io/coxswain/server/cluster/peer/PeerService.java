@@ -38,7 +38,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   private final Consumer<Route> onCaller;
   private final LongFunction<Optional<LinkMeter>> meters;
   private final RateLimitedLog log;
-  private final ProgressMemory progress = new ProgressMemory();
+  private final PeerProgressTracker progress = new PeerProgressTracker();
   private final SocketReads reads = new SocketReads();
 
   /// @param onCaller receives the route of each accepted stream
@@ -95,7 +95,9 @@ final class PeerService extends PeerGrpc.PeerImplBase {
       reply.onError(refusal.get().asException());
     } else {
       respond(
-          handler.onForward(request).thenApply(found -> Checksums.withChecksum(found.toBuilder())),
+          handler
+              .onForwardedRequest(request)
+              .thenApply(found -> Checksums.withChecksum(found.toBuilder())),
           reply);
     }
   }
@@ -158,11 +160,11 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   }
 
   /// The meter of this member's link to the peer, or empty if there is no link.
-  Optional<LinkMeter> meter(long peer) {
+  Optional<LinkMeter> linkMeter(long peer) {
     return meters.apply(peer);
   }
 
-  ProgressMemory peerProgress() {
+  PeerProgressTracker peerProgress() {
     return progress;
   }
 

@@ -155,7 +155,7 @@ public final class PeerTransport implements MemberNetwork {
                 GrpcConnection.credentialsWithHandler(grpc ->
                     security.firstHandler(new FrameDetector(grpc, context, service, readBarrier))))
             .channelType(Sockets.serverChannelType(address))
-            .withChildOption(ChannelOption.SO_KEEPALIVE, Sockets.keepAlive(address))
+            .withChildOption(ChannelOption.SO_KEEPALIVE, Sockets.keepAliveOption(address))
             .bossEventLoopGroup(loops.bulkLoop())
             .workerEventLoopGroup(loops.inboundLoops())
             .directExecutor()
@@ -180,7 +180,7 @@ public final class PeerTransport implements MemberNetwork {
   }
 
   private void onPeerConnected(Route route) {
-    if (addresses.learnFrom(route)) {
+    if (addresses.learnCallerUrls(route)) {
       context
           .log()
           .info(
@@ -354,15 +354,15 @@ public final class PeerTransport implements MemberNetwork {
   }
 
   @Override
-  public Map<Long, Reception.PeerActivity> drainPeerActivity() {
-    Map<Long, Reception.PeerActivity> signs = new HashMap<>();
-    peers.forEach((id, peer) -> signs.put(id, peer.meter.reception().drainActivity()));
+  public Map<Long, PeerActivityRecorder.PeerActivity> drainPeerActivity() {
+    Map<Long, PeerActivityRecorder.PeerActivity> signs = new HashMap<>();
+    peers.forEach((id, peer) -> signs.put(id, peer.meter.activityRecorder().drainActivity()));
     return signs;
   }
 
   @Override
-  public void setSettling(boolean settling) {
-    peers.values().forEach(peer -> peer.meter.setSettling(settling));
+  public void setStartingOrCatchingUp(boolean settling) {
+    peers.values().forEach(peer -> peer.meter.setStartingOrCatchingUp(settling));
   }
 
   /// Like [#close()], but waits for gRPC to terminate first. Use it if the process keeps running,

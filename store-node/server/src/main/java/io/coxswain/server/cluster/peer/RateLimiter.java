@@ -21,12 +21,12 @@ final class RateLimiter {
   }
 
   /// Whether the next chunk may be sent.
-  boolean isDue(long nowNanos) {
+  boolean maySend(long nowNanos) {
     return nowNanos - dueAtNanos >= 0;
   }
 
   /// The time at which the next chunk may be sent.
-  long dueAtNanos() {
+  long nextSendNanos() {
     return dueAtNanos;
   }
 

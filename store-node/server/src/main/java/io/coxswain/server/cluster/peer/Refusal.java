@@ -24,10 +24,11 @@ final class Refusal {
             .formatted(MemberId.format(memberId)));
   }
 
-  static Status featureLevelUnsupported(long memberId, long supported, long inForce) {
+  static Status featureLevelUnsupported(long memberId, long supported, long clusterLevel) {
     return of(
         "member %s supports only feature level %d, and the cluster is at level %d; upgrade that member [%s]"
-            .formatted(MemberId.format(memberId), supported, inForce, FaultCode.FORMAT_TOO_NEW));
+            .formatted(
+                MemberId.format(memberId), supported, clusterLevel, FaultCode.FORMAT_TOO_NEW));
   }
 
   static boolean isRefusal(Status status) {

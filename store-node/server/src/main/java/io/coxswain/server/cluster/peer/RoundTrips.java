@@ -5,8 +5,8 @@ import static java.util.concurrent.TimeUnit.MICROSECONDS;
 import io.coxswain.api.telemetry.LinkTelemetry;
 import io.coxswain.server.base.platform.TcpInfo;
 import io.coxswain.server.base.world.Clock;
-import io.coxswain.server.cluster.timing.Distance;
 import io.coxswain.server.cluster.timing.Figures;
+import io.coxswain.server.cluster.timing.LinkRttEstimator;
 import io.coxswain.server.cluster.timing.PeakLog;
 import io.coxswain.server.cluster.timing.SlidingHistogram;
 import java.time.Duration;
@@ -30,7 +30,7 @@ final class RoundTrips {
 
   private static final long LATE_NANOS = 50_000_000;
 
-  private final Distance distance = new Distance();
+  private final LinkRttEstimator distance = new LinkRttEstimator();
   private final PeakLog kernelDelays = new PeakLog(PeakLog.NOISE, WINDOW);
   private final PeakLog delays = new PeakLog(PeakLog.NOISE, WINDOW);
   private final PeakLog losses = new PeakLog(Duration.ZERO, WINDOW);
@@ -70,7 +70,7 @@ final class RoundTrips {
     }
     settled = warm && !settling;
     if (settled) {
-      recordDelay(nowNanos, roundTripNanos, distance.roundTripNanos().orElse(roundTripNanos));
+      trackDelaySpike(nowNanos, roundTripNanos, distance.roundTripNanos().orElse(roundTripNanos));
     } else {
       pendingNanos = 0;
       pendingKernelNanos = 0;
@@ -86,11 +86,11 @@ final class RoundTrips {
     }
   }
 
-  /// Records a delay spike when it ends. A lasting delay becomes the baseline ([Distance]) instead,
+  /// Records a delay spike when it ends. A lasting delay becomes the baseline ([LinkRttEstimator]) instead,
   /// so that a step in latency is not mistaken for jitter.
-  private void recordDelay(long nowNanos, long roundTripNanos, long distanceNanos) {
-    long floor = Math.max(distanceNanos, previousDistanceNanos);
-    previousDistanceNanos = distanceNanos;
+  private void trackDelaySpike(long nowNanos, long roundTripNanos, long baselineNanos) {
+    long floor = Math.max(baselineNanos, previousDistanceNanos);
+    previousDistanceNanos = baselineNanos;
     if (2 * (roundTripNanos - floor) <= pendingNanos - floor) {
       delays.record(nowNanos, pendingNanos - floor);
       pendingNanos = 0;

@@ -41,11 +41,11 @@ final class SnapshotMetrics implements SnapshotObserver {
     String name = MemberId.format(peer);
     boolean sent = direction == TransferDirection.SENT;
     if (!succeeded) {
-      count(sent ? SNAPSHOTS_SENT_FAILED : SNAPSHOTS_RECEIVED_FAILED, name);
-      count(sent ? PEER_SENT_FAILURES : PEER_RECEIVED_FAILURES, name);
+      incrementCounter(sent ? SNAPSHOTS_SENT_FAILED : SNAPSHOTS_RECEIVED_FAILED, name);
+      incrementCounter(sent ? PEER_SENT_FAILURES : PEER_RECEIVED_FAILURES, name);
       return;
     }
-    count(sent ? SNAPSHOTS_SENT : SNAPSHOTS_RECEIVED, name);
+    incrementCounter(sent ? SNAPSHOTS_SENT : SNAPSHOTS_RECEIVED, name);
     metrics
         .histogram(sent ? SNAPSHOTS_SENT_TIME : SNAPSHOTS_RECEIVED_TIME, name)
         .accept(nanos / 1e9);
@@ -64,7 +64,7 @@ final class SnapshotMetrics implements SnapshotObserver {
         .computeIfAbsent(peer, _ -> new AtomicLong());
   }
 
-  private void count(MetricFamily metric, String peer) {
+  private void incrementCounter(MetricFamily metric, String peer) {
     metrics.counter(metric, peer).increment();
   }
 

@@ -58,11 +58,11 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
     this.observer = world.observer();
     this.handler = handler;
     if (disk.exists(world.staging())) {
-      extendRetention();
+      postponeStagingCleanup();
     }
   }
 
-  private void extendRetention() {
+  private void postponeStagingCleanup() {
     clearAtNanos = clock.nanoTime() + Deadlines.SNAPSHOT_RETENTION.toNanos();
   }
 
@@ -110,7 +110,7 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
         session.suspend();
       }
       case Event.ListRetained(String after, CompletableFuture<RetainedFilesReply> reply) -> {
-        cancelCurrent();
+        cancelCurrentTransfer();
         try {
           reply.complete(
               RetainedFilesReply.newBuilder()
@@ -121,10 +121,10 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
         }
       }
     }
-    extendRetention();
+    postponeStagingCleanup();
   }
 
-  private void cancelCurrent() {
+  private void cancelCurrentTransfer() {
     Session older = current;
     if (older != null) {
       older.suspend();
@@ -160,7 +160,7 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
       session.reply.onError(refusal.get().asException());
       return;
     }
-    cancelCurrent();
+    cancelCurrentTransfer();
     current = session;
     session.recordStart(chunk.getHead().getRoute().getFromId());
     session.arriving = new ArrivingSnapshot(disk, this::timedSync, staging, chunk.getHead());

@@ -108,7 +108,7 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
     if (running == null) {
       return Long.MAX_VALUE;
     }
-    return running.isReadyToSend() ? rateLimiter.dueAtNanos() : running.deadlineNanos();
+    return running.isReadyToSend() ? rateLimiter.nextSendNanos() : running.deadlineNanos();
   }
 
   @Override
@@ -266,7 +266,7 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
     void sendWhileReady() throws IOException {
       ClientCallStreamObserver<SnapshotChunk> to = requireNonNull(stream);
       DepartingSnapshot source = requireNonNull(files);
-      while (isReadyToSend() && rateLimiter.isDue(clock.nanoTime())) {
+      while (isReadyToSend() && rateLimiter.maySend(clock.nanoTime())) {
         lastProgressNanos = clock.nanoTime();
         if (!source.hasNext()) {
           to.onNext(SnapshotChunk.newBuilder().setTail(source.checksumTrailer()).build());

@@ -109,14 +109,14 @@ final class UnaryCalls implements AutoCloseable {
             channel.enterIdle();
           }
         })
-        .thenApply(UnaryCalls::requireIntact);
+        .thenApply(UnaryCalls::requireValidChecksum);
   }
 
   private static boolean isTimeout(Throwable failure) {
     return Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED;
   }
 
-  private static ForwardReply requireIntact(ForwardReply reply) {
+  private static ForwardReply requireValidChecksum(ForwardReply reply) {
     if (!Checksums.isIntact(reply)) {
       throw Checksums.DAMAGED.asRuntimeException();
     }

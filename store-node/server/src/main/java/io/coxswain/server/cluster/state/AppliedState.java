@@ -92,9 +92,9 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
           "No data is lost. Free disk space, then restart the member.",
           full);
     } catch (IOException unreadable) {
-      throw StateFaults.cannotOpen(directory, unreadable);
+      throw StateFaults.openFailedFault(directory, unreadable);
     } catch (UncheckedIOException unreadable) {
-      throw StateFaults.cannotOpen(directory, unreadable);
+      throw StateFaults.openFailedFault(directory, unreadable);
     }
   }
 
@@ -287,7 +287,7 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   /// etcd's `dbSize`: a logical size that is the same on every member. It is never 0, because
   /// clients divide by it (etcdctl 3.7 does, in `endpoint status`).
   public long dbSizeBytes() {
-    return EMPTY_DB_BYTES + open.kv.publishedBytes();
+    return EMPTY_DB_BYTES + open.kv.publishedLogicalBytes();
   }
 
   public long bytesOnDisk() {
@@ -300,7 +300,7 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
     return withState(current -> {
       long inFiles = current.store.sizeBytes() - current.store.unflushedBytes();
       return current.kv.isCompactionFinished()
-          ? Math.max(0, inFiles - current.kv.publishedBytes())
+          ? Math.max(0, inFiles - current.kv.publishedLogicalBytes())
           : 0;
     });
   }

@@ -162,11 +162,11 @@ public final class Applier implements Lane<ApplierEvent> {
   private void serveReads() {
     long applied = state.appliedMetadata().index();
     while (!reads.isEmpty() && reads.element().index() <= applied) {
-      reads.remove().readers().forEach(reader -> complete(reader));
+      reads.remove().readers().forEach(reader -> completeRead(reader));
     }
   }
 
-  private static void complete(CompletableFuture<Void> reader) {
+  private static void completeRead(CompletableFuture<Void> reader) {
     reader.complete(null);
   }
 }

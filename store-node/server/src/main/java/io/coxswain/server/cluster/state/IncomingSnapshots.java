@@ -30,14 +30,14 @@ public final class IncomingSnapshots {
   /// Takes ownership of the complete, durable snapshot in `directory`, and offers it to consensus.
   ///
   /// @param appliedIndex the last entry that this member has applied
-  /// @param consensus receives an action that discards the snapshot, and returns whether it queued
+  /// @param offerToRaft receives an action that discards the snapshot, and returns whether it queued
   ///     the offer
   /// @throws IOException if the snapshot is rejected; [SnapshotDamaged] if its files are corrupt
   public void accept(
       Message.InstallSnapshot message,
       String directory,
       long appliedIndex,
-      Predicate<Runnable> consensus)
+      Predicate<Runnable> offerToRaft)
       throws IOException {
     long index = message.meta().index();
     try {
@@ -50,7 +50,7 @@ public final class IncomingSnapshots {
         moveIntoStateDirectory(directory, index);
         discard = () -> onDeclined(index);
       }
-      if (!consensus.test(discard)) {
+      if (!offerToRaft.test(discard)) {
         discard.run();
         throw new IOException("this member is overloaded or stopping");
       }

@@ -70,7 +70,7 @@ public final class LargeEntryMarker implements LargeEntryObserver {
       Optional<Entry> entry =
           log.apply(mark.index()).stream().findFirst().filter(one -> one.term() == mark.term());
       if (entry.isPresent() && applyEntriesBefore(mark.index(), state, log)) {
-        applyAlone(entry.get(), mark.alone(), state);
+        applyInIsolation(entry.get(), mark.alone(), state);
       }
     } catch (RuntimeException reported) {
       delete();
@@ -94,7 +94,7 @@ public final class LargeEntryMarker implements LargeEntryObserver {
     return state.appliedMetadata().index() + 1 == index;
   }
 
-  private void applyAlone(Entry entry, boolean failedAlone, StateMachine state) {
+  private void applyInIsolation(Entry entry, boolean failedAlone, StateMachine state) {
     if (failedAlone) {
       LOG.error(ApplyFailure.outOfMemory(entry).getMessage());
     } else {

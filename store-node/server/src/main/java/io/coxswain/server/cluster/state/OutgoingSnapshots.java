@@ -32,8 +32,8 @@ public final class OutgoingSnapshots {
   private final RaftProgress progress;
   private final AtomicLong checkpoints = new AtomicLong();
 
-  private final SnapshotPauses backoff;
-  private final LogHolds holds;
+  private final SnapshotBackoff backoff;
+  private final LogRetentionHolds holds;
 
   /// The peers that are receiving a snapshot.
   private final Set<Long> receiving = ConcurrentHashMap.newKeySet();
@@ -44,7 +44,7 @@ public final class OutgoingSnapshots {
       Disk disk,
       DamagedSnapshots damage,
       Clock clock,
-      LogHolds holds,
+      LogRetentionHolds holds,
       Mailbox<ApplierEvent> applier,
       RaftProgress progress)
       throws IOException {
@@ -52,7 +52,7 @@ public final class OutgoingSnapshots {
     this.transport = transport;
     this.disk = disk;
     this.damage = damage;
-    this.backoff = new SnapshotPauses(clock);
+    this.backoff = new SnapshotBackoff(clock);
     this.holds = holds;
     this.applier = applier;
     this.progress = progress;

@@ -42,18 +42,18 @@ public final class StateDirectory {
   /// name, and opening the store creates the directory. It also completes an installation that
   /// crashed after the WAL recorded the snapshot.
   ///
-  /// @param loggedIndex the index of the snapshot after which the WAL continues
-  public String recoverCurrent(long loggedIndex) throws IOException {
+  /// @param walSnapshotIndex the index of the snapshot after which the WAL continues
+  public String recoverCurrent(long walSnapshotIndex) throws IOException {
     disk.createDirectories(DataLayout.STATE);
     disk.syncDirectory(
         DataLayout.MEMBER); // Otherwise a crash after WAL truncation could lose the state store.
-    if (loggedIndex > 0 && disk.exists(directoryOf(loggedIndex))) {
-      finishInstall(loggedIndex);
+    if (walSnapshotIndex > 0 && disk.exists(directoryOf(walSnapshotIndex))) {
+      finishInstall(walSnapshotIndex);
     }
     if (!exists()) {
-      writePointer(FIRST);
+      writeCurrentFile(FIRST);
     }
-    String name = readPointer();
+    String name = readCurrentFile();
     for (String other : disk.list(DataLayout.STATE)) {
       if (NAME.matcher(other).matches() && !other.equals(name)) {
         disk.delete(DataLayout.STATE + "/" + other);
@@ -64,16 +64,16 @@ public final class StateDirectory {
 
   /// The directory that holds the state, if there is one. Changes nothing.
   public Optional<String> findCurrent() throws IOException {
-    return exists() ? Optional.of(DataLayout.STATE + "/" + readPointer()) : Optional.empty();
+    return exists() ? Optional.of(DataLayout.STATE + "/" + readCurrentFile()) : Optional.empty();
   }
 
-  private void finishInstall(long loggedIndex) throws IOException {
-    if (!exists() || !readPointer().equals(nameOf(loggedIndex))) {
+  private void finishInstall(long walSnapshotIndex) throws IOException {
+    if (!exists() || !readCurrentFile().equals(nameOf(walSnapshotIndex))) {
       LOG.atInfo()
-          .addKeyValue("index", loggedIndex)
+          .addKeyValue("index", walSnapshotIndex)
           .log("completed an interrupted snapshot installation");
     }
-    switchTo(loggedIndex);
+    switchTo(walSnapshotIndex);
   }
 
   /// The directory for the complete, durable snapshot at this index. A snapshot is assembled
@@ -102,8 +102,8 @@ public final class StateDirectory {
   /// cannot cross a mount point, so if one may lie in between, the files are copied and synced
   /// first.
   private String moveToStateFileSystem(String directory) throws IOException {
-    if (disk.attachmentAt(DataLayout.STATE).isEmpty()
-        && disk.attachmentAt(DataLayout.INCOMING).isEmpty()) {
+    if (disk.mountOrLinkAt(DataLayout.STATE).isEmpty()
+        && disk.mountOrLinkAt(DataLayout.INCOMING).isEmpty()) {
       return directory;
     }
     disk.delete(WITHDRAWN);
@@ -151,18 +151,18 @@ public final class StateDirectory {
 
   /// Durably makes [#directoryOf(long)] the current state directory.
   void switchTo(long index) throws IOException {
-    writePointer(nameOf(index));
+    writeCurrentFile(nameOf(index));
   }
 
   private static String nameOf(long index) {
     return "%016x".formatted(index);
   }
 
-  private void writePointer(String name) throws IOException {
+  private void writeCurrentFile(String name) throws IOException {
     pointer.replace(name);
   }
 
-  private String readPointer() throws IOException {
+  private String readCurrentFile() throws IOException {
     String name = pointer.readText();
     if (!NAME.matcher(name).matches()) {
       throw new IOException(pointer + " does not name a state directory: " + name);

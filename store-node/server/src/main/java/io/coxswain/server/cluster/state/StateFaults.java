@@ -10,7 +10,7 @@ public final class StateFaults {
   private StateFaults() {}
 
   /// The fault for a corrupt store. The operator deletes the volume of a member that exits with it.
-  public static StoreFault damaged(StateStore.Damaged damage) {
+  public static StoreFault corruptStoreFault(StateStore.Damaged damage) {
     return new StoreFault(
         FaultCode.STATE_DAMAGED,
         "This member's state store is damaged",
@@ -21,9 +21,9 @@ public final class StateFaults {
         damage);
   }
 
-  static StoreFault cannotOpen(String directory, Exception failure) {
+  static StoreFault openFailedFault(String directory, Exception failure) {
     return StateStore.Damaged.findIn(failure)
-        .map(StateFaults::damaged)
+        .map(StateFaults::corruptStoreFault)
         .orElseGet(() ->
             new StoreFault(
                 FaultCode.DATA_DIR_UNUSABLE,

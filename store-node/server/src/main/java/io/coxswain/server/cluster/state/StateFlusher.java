@@ -50,7 +50,7 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
   /// Limits the entries that stay in the Raft log although the flushed state covers them.
   ///
   /// @param catchUpEntries entries before a flush that stay in the log for slow followers
-  /// @param neededAfter see [LogHolds#retainAfterIndex()]
+  /// @param neededAfter see [LogRetentionHolds#retainAfterIndex()]
   /// @param heldEntriesMax the most entries that are retained for `neededAfter`
   public record Retention(long catchUpEntries, LongSupplier neededAfter, long heldEntriesMax) {}
 
@@ -63,7 +63,7 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
   }
 
   /// Returns a [Hashes] that computes its hashes on this lane.
-  public static Hashes asHashes(Mailbox<Task> flusher) {
+  public static Hashes newHasher(Mailbox<Task> flusher) {
     return revision -> {
       CompletableFuture<KvHashResult> result = new CompletableFuture<>();
       return flusher.offer(new Task.Hash(revision, result))

@@ -117,9 +117,9 @@ public final class Deadlines {
 
   /// The timeout of a probe that fills several packets.
   ///
-  /// @param small how long a small request has just taken on the same connection
-  public Duration mtuProbeTimeout(Duration small) {
-    return progressTimeout().plus(small).multipliedBy(2);
+  /// @param smallRequestLatency how long a small request has just taken on the same connection
+  public Duration mtuProbeTimeout(Duration smallRequestLatency) {
+    return progressTimeout().plus(smallRequestLatency).multipliedBy(2);
   }
 
   /// The timeout of the TCP handshake.
@@ -151,9 +151,9 @@ public final class Deadlines {
 
   /// The timeout of a request for the hash of a member's data.
   ///
-  /// @param own how long this member took to compute the same hash
-  public Duration hashTimeout(long member, Duration own) {
-    return peerCallTimeout(member).plus(own.multipliedBy(4));
+  /// @param localHashDuration how long this member took to compute the same hash
+  public Duration hashTimeout(long member, Duration localHashDuration) {
+    return peerCallTimeout(member).plus(localHashDuration.multipliedBy(4));
   }
 
   /// A stopping leader waits this long for its successor, which must catch up, win the election and send a heartbeat.

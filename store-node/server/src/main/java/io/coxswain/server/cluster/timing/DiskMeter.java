@@ -1,7 +1,7 @@
 package io.coxswain.server.cluster.timing;
 
 import io.coxswain.api.telemetry.DiskTelemetry;
-import io.coxswain.diagnosis.Fitness;
+import io.coxswain.diagnosis.LeaderEligibility;
 import io.coxswain.server.base.world.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -27,7 +27,8 @@ public final class DiskMeter {
   private volatile SlidingHistogram lastMinute;
   private volatile SlidingHistogram sinceSettling;
   private final AtomicLong longestSyncNanos = new AtomicLong();
-  private final SettledPeaks stalls = new SettledPeaks(Duration.ofMillis(Fitness.STALL_MILLIS));
+  private final SettledPeaks stalls =
+      new SettledPeaks(Duration.ofMillis(LeaderEligibility.STALL_MILLIS));
 
   /// Batches submitted to the WAL writer and not yet on disk. Guarded by its own monitor.
   private final ArrayDeque<SubmittedWalBatch> waiting = new ArrayDeque<>();
@@ -75,7 +76,7 @@ public final class DiskMeter {
 
   /// Returns the longest fsync since the last call, or 0 if there was none. It resets the value, so
   /// there must be only one caller.
-  public long takeLongestSyncNanos() {
+  public long getAndResetLongestFsyncNanos() {
     return longestSyncNanos.getAndSet(0);
   }
 

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public record Meters(
     DiskMeter disk,
     PauseMonitor pauses,
-    ContactMeter contact,
+    QuorumContactMeter contact,
     HostMeter host,
     CampaignLog campaigns,
     StallLog stalls,
@@ -30,7 +30,7 @@ public record Meters(
     return new Meters(
         new DiskMeter(clock),
         pauses,
-        new ContactMeter(clock, stalls),
+        new QuorumContactMeter(clock, stalls),
         new HostMeter(files),
         new CampaignLog(pauses::pausedNanos),
         stalls,

@@ -104,7 +104,7 @@ public final class PauseMonitor implements Lane<Void> {
 
   /// Returns the longest pause since the last call. It resets the value, so there must be only one
   /// caller. Thread-safe.
-  public long getAndResetLongestNanos() {
+  public long getAndResetLongestPauseNanos() {
     return longestNanos.getAndSet(0);
   }
 
@@ -119,7 +119,7 @@ public final class PauseMonitor implements Lane<Void> {
   }
 
   /// Returns the meter for how much of each pause was spent waiting for a CPU.
-  public RunQueueMeter runQueue() {
+  public RunQueueMeter runQueueMeter() {
     return runQueue;
   }
 

@@ -81,7 +81,7 @@ public final class PeakLog {
     int exceedances = Math.min(count, EXCEEDANCES_MAX);
     long threshold = count > exceedances ? sizes[count - exceedances - 1] : thresholdNanos;
     double mean = Arrays.stream(sizes, count - exceedances, count).average().orElseThrow();
-    Peak recurring = recurringPeak(all, sizes[count - 1], nowNanos);
+    Peak recurring = findRecurringPeak(all, sizes[count - 1], nowNanos);
     return Peaks.newBuilder()
         .setCount(count)
         .setLongestMillis(sizes[count - 1] / 1e6)
@@ -102,7 +102,7 @@ public final class PeakLog {
   /// problem, and small recent peaks do not make a past problem look current.
   ///
   /// @return the median size of the series, with the timestamp of its oldest peak
-  private Peak recurringPeak(List<Peak> all, long longest, long nowNanos) {
+  private Peak findRecurringPeak(List<Peak> all, long longest, long nowNanos) {
     for (long size = longest; size > thresholdNanos; size /= 2) {
       long above = size / 2;
       List<Peak> large =

@@ -20,7 +20,7 @@ public final class RunQueueMeter {
   /// be attributed to a pause, so a short interval limits the error.
   private static final long READ_NANOS = 200_000_000;
 
-  /// The most that one pause counts towards [#stoppedShare()]. A single safepoint in a CPU-starved
+  /// The most that one pause counts towards [#frozenTimeShare()]. A single safepoint in a CPU-starved
   /// JVM can last many seconds, and must not look like frequent freezes.
   private static final long STOP_NANOS_MAX = 1_000_000_000;
 
@@ -107,7 +107,7 @@ public final class RunQueueMeter {
   /// The fraction of the last 30 s in which the process was paused for a reason other than waiting
   /// for a CPU. Each pause counts for at most a second. Pauses while the member is starting or
   /// catching up are excluded.
-  public double stoppedShare() {
+  public double frozenTimeShare() {
     return stoppedShare;
   }
 }

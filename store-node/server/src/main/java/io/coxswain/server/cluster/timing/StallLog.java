@@ -64,8 +64,8 @@ public final class StallLog {
   /// Called when a quorum responds after a delay.
   void onQuorumResponse(long nowNanos, long delayNanos) {
     if (delayNanos >= STALL_NANOS_MIN) {
-      boolean paused = wasPaused(nowNanos, delayNanos);
-      record(new Stall(paused ? Kind.LEADER_PAUSE : Kind.QUORUM_GAP, nowNanos, delayNanos));
+      boolean paused = wasMostlyPaused(nowNanos, delayNanos);
+      mergeOrAdd(new Stall(paused ? Kind.LEADER_PAUSE : Kind.QUORUM_GAP, nowNanos, delayNanos));
     }
   }
 
@@ -74,7 +74,7 @@ public final class StallLog {
     if (inContact && change.role() != RoleKind.LEADER) {
       inContact = false;
       stepDownCause =
-          wasPaused(nowNanos, nowNanos - dueNanos) ? Kind.LEADER_PAUSE : Kind.LEADER_CUT_OFF;
+          wasMostlyPaused(nowNanos, nowNanos - dueNanos) ? Kind.LEADER_PAUSE : Kind.LEADER_CUT_OFF;
     }
     if (change.leader() == MemberId.NONE) {
       if (campaignNanos == null && hadLeader && change.role() != RoleKind.FOLLOWER) {
@@ -86,7 +86,7 @@ public final class StallLog {
     if (stepDownCause != null && nowNanos - dueNanos >= STALL_NANOS_MIN) {
       // If this member was re-elected, attribute the stall to the quorum: a different leader would
       // not have shortened it.
-      record(new Stall(leads ? Kind.QUORUM_GAP : stepDownCause, nowNanos, nowNanos - dueNanos));
+      mergeOrAdd(new Stall(leads ? Kind.QUORUM_GAP : stepDownCause, nowNanos, nowNanos - dueNanos));
     }
     stepDownCause = null;
     hadLeader = true;
@@ -102,11 +102,11 @@ public final class StallLog {
     }
   }
 
-  private boolean wasPaused(long nowNanos, long stallNanos) {
+  private boolean wasMostlyPaused(long nowNanos, long stallNanos) {
     return 2 * pausedNanos.applyAsLong(nowNanos - stallNanos, nowNanos) > stallNanos;
   }
 
-  private synchronized void record(Stall next) {
+  private synchronized void mergeOrAdd(Stall next) {
     Stall last = stalls.peekFirst();
     boolean same =
         last != null

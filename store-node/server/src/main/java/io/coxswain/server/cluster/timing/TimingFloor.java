@@ -45,12 +45,12 @@ public final class TimingFloor {
                 "five round trips to a quorum take %d ms"));
   }
 
-  private static Optional<String> rejectIfBelow(Timing wanted, long floorNanos, String because) {
+  private static Optional<String> rejectIfBelow(Timing wanted, long floorNanos, String reason) {
     return wanted.electionNanos() >= floorNanos
         ? Optional.empty()
         : Optional.of(
             "election timeout %d ms refused, because %s. Choose a longer timeout."
-                .formatted(millis(wanted.electionNanos()), because.formatted(millis(floorNanos))));
+                .formatted(millis(wanted.electionNanos()), reason.formatted(millis(floorNanos))));
   }
 
   private static long millis(long nanos) {

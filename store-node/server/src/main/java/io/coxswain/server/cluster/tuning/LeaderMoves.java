@@ -6,7 +6,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.api.telemetry.Health;
 import io.coxswain.diagnosis.ClusterTelemetry;
-import io.coxswain.diagnosis.Fitness;
+import io.coxswain.diagnosis.LeaderEligibility;
 import io.coxswain.diagnosis.LeaderPlacement;
 import io.coxswain.raft.Input;
 import io.coxswain.raft.MemberId;
@@ -70,7 +70,8 @@ final class LeaderMoves {
                 .or(() -> chooseVoterInBetterSite(cluster, assessment, caughtUp));
     successor.ifPresent(id -> {
       attemptTerm = status.term();
-      allowedFromNanos = nowNanos + MILLISECONDS.toNanos(Fitness.TRANSFER_INTERVAL_MILLIS_MIN);
+      allowedFromNanos =
+          nowNanos + MILLISECONDS.toNanos(LeaderEligibility.TRANSFER_INTERVAL_MILLIS_MIN);
       consensus.offerUrgent(new ConsensusEvent.Feed(new Input.TransferLeadership(id)));
     });
   }
@@ -85,7 +86,7 @@ final class LeaderMoves {
   private static Optional<Long> chooseNonTieBreaker(
       ClusterTelemetry cluster, Assessment assessment, List<Long> caughtUp) {
     Optional<Long> successor =
-        Fitness.successorOfTieBreaker(cluster, assessment.getUnfitIdsList(), caughtUp);
+        LeaderEligibility.successorOfTieBreaker(cluster, assessment.getUnfitIdsList(), caughtUp);
     successor.ifPresent(id ->
         LOG.atInfo()
             .addKeyValue("member", MemberId.format(id))
@@ -95,13 +96,13 @@ final class LeaderMoves {
 
   private static Optional<Long> chooseHealthierVoter(
       RaftStatus status, ClusterTelemetry cluster, List<Long> ineligible, List<Long> caughtUp) {
-    List<Fitness.TransferCandidate> candidates =
+    List<LeaderEligibility.TransferCandidate> candidates =
         status.progress().entrySet().stream()
             .filter(peer -> caughtUp.contains(peer.getKey()))
-            .map(peer -> candidate(status, peer.getKey(), peer.getValue()))
+            .map(peer -> toTransferCandidate(status, peer.getKey(), peer.getValue()))
             .toList();
     Optional<Long> successor =
-        Fitness.chooseSuccessor(
+        LeaderEligibility.chooseSuccessor(
             cluster,
             ineligible,
             candidates,
@@ -113,9 +114,9 @@ final class LeaderMoves {
     return successor;
   }
 
-  private static Fitness.TransferCandidate candidate(
+  private static LeaderEligibility.TransferCandidate toTransferCandidate(
       RaftStatus status, long id, RaftStatus.PeerProgress peer) {
-    return new Fitness.TransferCandidate(
+    return new LeaderEligibility.TransferCandidate(
         id, Math.min(peer.match(), status.commit()) > status.persisted());
   }
 

@@ -19,7 +19,7 @@ public final class OwnTelemetry {
   private final Meters meters;
   private final Supplier<Map<Long, LinkFigures>> links;
   private final Consumer<Boolean> onSettling;
-  private final Settling settling;
+  private final CatchUpDetector settling;
   private final QueueMeter queues;
   private final Optional<WriteRateMeter> writes;
   private final Supplier<Optional<SpaceAlarm>> spaceAlarm;
@@ -39,7 +39,7 @@ public final class OwnTelemetry {
     this.meters = meters;
     this.links = links;
     this.onSettling = onSettling;
-    this.settling = new Settling(startNanos);
+    this.settling = new CatchUpDetector(startNanos);
     this.queues = queues;
     this.writes = writes;
     this.spaceAlarm = spaceAlarm;
@@ -62,7 +62,7 @@ public final class OwnTelemetry {
             || meters.warmingUp().get();
     onSettling.accept(isSettling);
     meters.setSettling(isSettling);
-    RunQueueMeter runQueue = meters.pauses().runQueue();
+    RunQueueMeter runQueue = meters.pauses().runQueueMeter();
     Telemetry.Builder own =
         Telemetry.newBuilder()
             .setSettling(isSettling)
@@ -71,14 +71,14 @@ public final class OwnTelemetry {
             .setHost(
                 meters.host().telemetry(nowNanos).toBuilder()
                     .setRunQueueShare(runQueue.cpuWaitShare())
-                    .setStoppedShare(runQueue.stoppedShare()))
+                    .setStoppedShare(runQueue.frozenTimeShare()))
             .setPauses(meters.pauses().peaks(nowNanos))
             .setContactDelays(meters.contact().delays(nowNanos))
             .setTimerShare(meters.campaigns().electionTimerUsage(nowNanos))
             .addAllCampaigns(meters.campaigns().campaigns(nowNanos))
             .addAllStalls(meters.stalls().stalls(nowNanos))
             .setQueues(
-                queues.read(
+                queues.readTelemetry(
                     status.leader() != MemberId.NONE,
                     queuedNanos,
                     applyNanos,

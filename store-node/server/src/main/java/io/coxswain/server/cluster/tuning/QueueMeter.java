@@ -37,7 +37,7 @@ public final class QueueMeter {
     return nowNanos - dueNanos;
   }
 
-  QueueTelemetry read(
+  QueueTelemetry readTelemetry(
       boolean hasLeader, long queuedNanos, long applyNanos, boolean isSettling, long nowNanos) {
     long writeNanos = Math.max(scheduler.oldestWaitNanos(), proposed.longestWaitNanos(nowNanos));
     int writes = scheduler.queueLength() + proposed.size();

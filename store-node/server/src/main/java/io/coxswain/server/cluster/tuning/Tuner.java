@@ -13,7 +13,7 @@ import io.coxswain.api.telemetry.TimingPolicy;
 import io.coxswain.diagnosis.Assessor;
 import io.coxswain.diagnosis.ClusterTelemetry;
 import io.coxswain.diagnosis.Findings;
-import io.coxswain.diagnosis.Fitness;
+import io.coxswain.diagnosis.LeaderEligibility;
 import io.coxswain.diagnosis.StallHistory;
 import io.coxswain.raft.MemberId;
 import io.coxswain.raft.RaftStatus;
@@ -44,12 +44,12 @@ public final class Tuner implements Lane<Tuner.Event> {
   private static final long ROUND_NANOS = 2_000_000_000L;
 
   /// The interval of the check for a stalled disk, which starts a round early.
-  private static final long STALL_NANOS = MILLISECONDS.toNanos(Fitness.STALL_MILLIS);
+  private static final long STALL_NANOS = MILLISECONDS.toNanos(LeaderEligibility.STALL_MILLIS);
 
   private final Mailbox<Event> own;
   private final Context member;
   private final Clock clock;
-  private final Actions actions;
+  private final TuningActions actions;
   private final LeaderMoves moves;
   private final TuningHistory history;
   private final PeerTelemetry others = new PeerTelemetry();
@@ -94,7 +94,7 @@ public final class Tuner implements Lane<Tuner.Event> {
     this.roundNanos = clock.nanoTime();
     this.nextCheckNanos = roundNanos + ROUND_NANOS;
     this.history = new TuningHistory(member.measured().meters(), clock);
-    this.actions = new Actions(member.consensus());
+    this.actions = new TuningActions(member.consensus());
     this.moves = new LeaderMoves(member.consensus(), member.health(), roundNanos);
     this.assessment = Assessment.newBuilder().setPolicy(member.configured()).build();
   }
@@ -124,7 +124,7 @@ public final class Tuner implements Lane<Tuner.Event> {
   ///
   /// @throws IllegalArgumentException if no timeouts satisfy the policy
   public CompletableFuture<Void> setPolicy(TimingPolicy policy) {
-    var _ = Assessor.bounds(policy);
+    var _ = Assessor.timeoutBounds(policy);
     CompletableFuture<Void> done = new CompletableFuture<>();
     TimingPolicy known =
         policy.toBuilder().setUnknownFields(UnknownFieldSet.getDefaultInstance()).build();
@@ -224,13 +224,13 @@ public final class Tuner implements Lane<Tuner.Event> {
           .forEach(link -> requestTelemetry(link.getMemberId(), now));
     }
     actions.setQuorumWait(StallHistory.quorumWaitMillis(assessment));
-    member.measured().meters().contact().setExpectedGap(expectedGapNanos(status));
+    member.measured().meters().contact().setExpectedGap(expectedQuorumGapNanos(status));
   }
 
   /// Returns the longest time between quorum responses that is normal until the next round: one
   /// heartbeat interval plus one round trip. It assumes the worst case, in which a proposed longer
   /// interval takes effect and the quorum needs the farthest voter.
-  private long expectedGapNanos(RaftStatus status) {
+  private long expectedQuorumGapNanos(RaftStatus status) {
     var timing = status.timing().current();
     long proposed =
         assessment.getChange().getEpoch() > timing.epoch()
@@ -249,8 +249,8 @@ public final class Tuner implements Lane<Tuner.Event> {
   private void assessCluster(RaftStatus status, long elapsedNanos, long nowNanos) {
     ClusterTelemetry cluster =
         others.combineWith(telemetry, status, member.members().get(), nowNanos);
-    boolean settling = cluster.voters().stream().anyMatch(cluster::isSettling);
-    member.measured().meters().contact().setSettling(settling);
+    boolean settling = cluster.voters().stream().anyMatch(cluster::isStartingOrCatchingUp);
+    member.measured().meters().contact().setVoterStartingOrCatchingUp(settling);
     var timing = status.timing().current();
     boolean changing =
         membershipChanged
@@ -295,7 +295,7 @@ public final class Tuner implements Lane<Tuner.Event> {
 
   private static boolean isValid(TimingPolicy policy) {
     try {
-      var _ = Assessor.bounds(policy);
+      var _ = Assessor.timeoutBounds(policy);
       return true;
     } catch (IllegalArgumentException invalid) {
       return false;

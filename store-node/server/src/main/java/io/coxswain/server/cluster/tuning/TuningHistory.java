@@ -65,10 +65,10 @@ public final class TuningHistory {
     sample.setDurationMillis(sample.getDurationMillis() + millis(now - recordedNanos));
     recordedNanos = now;
 
-    float pause = (float) meters.pauses().getAndResetLongestNanos() / 1e6f;
+    float pause = (float) meters.pauses().getAndResetLongestPauseNanos() / 1e6f;
     sample.setPauseMillis(Math.max(sample.getPauseMillis(), pause));
     long fsyncNanos =
-        Math.max(meters.disk().takeLongestSyncNanos(), meters.disk().oldestUnsyncedNanos());
+        Math.max(meters.disk().getAndResetLongestFsyncNanos(), meters.disk().oldestUnsyncedNanos());
     if (fsyncNanos > 0) {
       sample.setFsyncMillis(Math.max(sample.getFsyncMillis(), (float) fsyncNanos / 1e6f));
     }

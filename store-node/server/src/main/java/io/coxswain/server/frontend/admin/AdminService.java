@@ -59,11 +59,11 @@ import java.util.concurrent.CompletableFuture;
 public final class AdminService extends AdminGrpc.AdminImplBase {
 
   private final AdminBackend backend;
-  private final Description description;
+  private final MemberDescriber description;
 
   public AdminService(AdminBackend backend) {
     this.backend = backend;
-    this.description = new Description(backend);
+    this.description = new MemberDescriber(backend);
   }
 
   @Override
@@ -171,7 +171,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
                         toChange(request), OptionalLong.of(request.getExpectedMembershipIndex())))
             .thenApply(result ->
                 ChangeMembershipResponse.newBuilder()
-                    .setMembership(Description.membershipStatus(result.after()))
+                    .setMembership(MemberDescriber.membershipStatus(result.after()))
                     .setMemberId(result.subject().id())
                     .build()));
   }
@@ -252,12 +252,13 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     int level = request.getLevel();
     return level == 0
         ? FeatureLevel.HIGHEST
-        : FeatureLevel.find(level)
+        : FeatureLevel.findSupported(level)
             .orElseThrow(() ->
                 Status.FAILED_PRECONDITION
                     .withDescription(
                         "cannot raise the feature level to %d: the called member supports only level %d; upgrade it first"
-                            .formatted(FeatureLevel.numberOf(level), FeatureLevel.HIGHEST.number()))
+                            .formatted(
+                                FeatureLevel.decodeNumber(level), FeatureLevel.HIGHEST.number()))
                     .asRuntimeException());
   }
 
@@ -307,7 +308,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   public void watchLeader(WatchLeaderRequest request, StreamObserver<WatchLeaderResponse> client) {
     ServerCallStreamObserver<WatchLeaderResponse> call =
         (ServerCallStreamObserver<WatchLeaderResponse>) client;
-    LeaderNotices notices = new LeaderNotices(call, backend.identity().memberId());
+    LeaderChangeSender notices = new LeaderChangeSender(call, backend.identity().memberId());
     call.setOnCancelHandler(backend.leaders().subscribe(notices::publish));
     notices.publish(backend.leaders().latest());
   }

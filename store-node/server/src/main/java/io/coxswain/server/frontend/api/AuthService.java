@@ -132,7 +132,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
       AuthenticateRequest request, StreamObserver<AuthenticateResponse> client) {
     replies.reply(
         client,
-        logins.logIn(currentCall(), request, scheduledProposals()),
+        logins.logIn(currentCall(), request, loginTokenProposals()),
         token ->
             AuthenticateResponse.newBuilder()
                 .setHeader(headers.atCurrentRevision())
@@ -237,7 +237,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
   /// Returns a proposer for logins that goes through the write scheduler. Issuing a `simple` token
   /// is a Raft write, so it is charged to the user who logs in.
-  private Proposals scheduledProposals() {
+  private Proposals loginTokenProposals() {
     ChunkedCall<?, ?> call = ChunkedResponses.current();
     Executor loop = replies.loops().current();
     return (user, kind, token) ->

@@ -15,8 +15,8 @@ import io.coxswain.server.frontend.api.access.Access;
 import io.coxswain.server.frontend.api.access.AuthInterceptor;
 import io.coxswain.server.frontend.api.access.CallGate;
 import io.coxswain.server.frontend.api.access.CatchUpInterceptor;
-import io.coxswain.server.frontend.api.access.LeaderRequired;
 import io.coxswain.server.frontend.api.access.MethodAccess;
+import io.coxswain.server.frontend.api.access.RequireLeaderStreams;
 import io.coxswain.server.frontend.api.backend.ApiBackend;
 import io.coxswain.server.frontend.api.backend.CallerLoop;
 import io.coxswain.server.frontend.api.metrics.ByteCounts;
@@ -51,7 +51,7 @@ import java.util.stream.Stream;
 
 /// Assembles one member's etcd gRPC services and their interceptors, for use with any gRPC server.
 public final class ClientApi {
-  private final LeaderRequired leaderRequired;
+  private final RequireLeaderStreams leaderRequired;
   private final List<ServerServiceDefinition> services;
   private final List<ServerStreamTracer.Factory> tracers;
   private final ApiLimits limits;
@@ -103,7 +103,7 @@ public final class ClientApi {
     WritePipeline pipeline =
         new WritePipeline(
             access, quota, new TenantQuota(backend, access, loops), txns, writes, scheduled);
-    RememberedHashes hashes = new RememberedHashes(backend.hashes(), backend.facts());
+    HashKvCache hashes = new HashKvCache(backend.hashes(), backend.facts());
     List<ServerServiceDefinition> plain =
         Stream.<BindableService>of(
                 new KvService(
@@ -127,7 +127,7 @@ public final class ClientApi {
             .map(BindableService::bindService)
             .toList();
     Metrics.Count sentBytes = metrics.counter(ServerMetric.CLIENT_SENT_BYTES);
-    leaderRequired = new LeaderRequired(backend.facts());
+    leaderRequired = new RequireLeaderStreams(backend.facts());
     CallGate gate = new CallGate(backend.facts(), leaderRequired, metrics);
     CallCounts counts =
         new CallCounts(

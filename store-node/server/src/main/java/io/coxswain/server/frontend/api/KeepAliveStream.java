@@ -141,12 +141,12 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   private void requestNext() {
     int needed = renewals.size();
     if (borrowed > needed) {
-      pool.reduceBorrowedTo(holder, this, needed);
+      pool.releaseSlotsAbove(holder, this, needed);
       borrowed = needed;
     } else if (!requested
         && borrowed < needed
         && borrowed < BORROWED_MAX
-        && pool.tryBorrow(holder, this, borrowed + 1)) {
+        && pool.tryBorrowSlot(holder, this, borrowed + 1)) {
       borrowed++;
     }
     if (!requested && borrowed == needed) {
@@ -158,7 +158,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   private void close() {
     closed = true;
     renewals.clear();
-    pool.reduceBorrowedTo(holder, this, 0);
+    pool.releaseSlotsAbove(holder, this, 0);
     borrowed = 0;
   }
 }

@@ -23,8 +23,8 @@ import io.coxswain.server.frontend.api.metrics.RequestTimes;
 import io.coxswain.server.frontend.api.response.ChunkedCall;
 import io.coxswain.server.frontend.api.response.ChunkedResponses;
 import io.coxswain.server.frontend.api.response.Headers;
-import io.coxswain.server.frontend.api.response.RangeChunks;
 import io.coxswain.server.frontend.api.response.RangeResponses;
+import io.coxswain.server.frontend.api.response.RangeStreamSender;
 import io.coxswain.server.frontend.api.response.Replies;
 import io.coxswain.server.frontend.api.response.ResponseBudget;
 import io.coxswain.server.frontend.api.response.TxnResponses;
@@ -110,8 +110,8 @@ final class KvService extends KVGrpc.KVImplBase {
           RequestChecks.checkRangeStream(request);
           return whenReadable(request);
         });
-    RangeChunks chunks =
-        new RangeChunks(
+    RangeStreamSender chunks =
+        new RangeStreamSender(
             kv,
             request,
             () -> access.requireAuthorized(caller, request),
@@ -120,7 +120,7 @@ final class KvService extends KVGrpc.KVImplBase {
             replies,
             ChunkedResponses.current(),
             (ServerCallStreamObserver<RangeStreamResponse>) client);
-    replies.whenCompleteOnLoop(readable, (_, failure) -> chunks.begin(failure));
+    replies.whenCompleteOnLoop(readable, (_, failure) -> chunks.startOrFail(failure));
   }
 
   @Override
@@ -131,7 +131,7 @@ final class KvService extends KVGrpc.KVImplBase {
             request,
             () -> RequestChecks.checkPut(request),
             Quota.costOf(request, kv),
-            _ -> txns.responseBytes(request));
+            _ -> txns.estimateResponseBytes(request));
     replies.reply(
         client,
         applied,
@@ -147,7 +147,7 @@ final class KvService extends KVGrpc.KVImplBase {
             request,
             () -> RequestChecks.checkDeleteRange(request),
             Quota.NO_COST,
-            _ -> txns.responseBytes(request));
+            _ -> txns.estimateResponseBytes(request));
     replies.reply(
         client,
         applied,
@@ -168,7 +168,7 @@ final class KvService extends KVGrpc.KVImplBase {
             request,
             () -> RequestChecks.checkTxn(request, limits.maxTxnOps()),
             Quota.costOf(request, kv),
-            spentNanos -> txns.responseBytes(request, spentNanos));
+            spentNanos -> txns.estimateResponseBytes(request, spentNanos));
     replies.reply(
         client,
         applied,

@@ -104,7 +104,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
   @Override
   public void hash(HashRequest request, StreamObserver<HashResponse> client) {
-    exports.hash(
+    exports.sendHash(
         new ExportCall<>(
             client,
             exports,
@@ -130,7 +130,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
   @Override
   public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> client) {
-    exports.snapshot(new ExportCall<>(client, exports, UnaryOperator.identity()));
+    exports.sendSnapshot(new ExportCall<>(client, exports, UnaryOperator.identity()));
   }
 
   @Override

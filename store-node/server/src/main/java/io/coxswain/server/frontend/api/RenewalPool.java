@@ -1,7 +1,7 @@
 package io.coxswain.server.frontend.api;
 
 import io.coxswain.server.limits.memory.Holder;
-import io.coxswain.server.limits.memory.Holdings;
+import io.coxswain.server.limits.memory.UsageByHolder;
 
 /// Limits the concurrent lease renewals of all keep-alive streams. When the pool is full, a user or
 /// connection with few renewals can still borrow slots from a reserve. Thread-safe.
@@ -9,12 +9,12 @@ final class RenewalPool {
   static final int SIZE = 4096;
   static final int RESERVED_PER_HOLDER = 256;
 
-  private final Holdings<Object> borrowed = new Holdings<>();
+  private final UsageByHolder<Object> borrowed = new UsageByHolder<>();
 
   /// Lends `stream` one more renewal slot, or returns false if none is available to `holder`.
   ///
   /// @param count the number of slots that the stream has borrowed, including the new one
-  synchronized boolean tryBorrow(Holder holder, Object stream, int count) {
+  synchronized boolean tryBorrowSlot(Holder holder, Object stream, int count) {
     boolean fits =
         borrowed.total() < (borrowed.heldBy(holder) < RESERVED_PER_HOLDER ? 2 * SIZE : SIZE);
     if (fits) {
@@ -23,7 +23,7 @@ final class RenewalPool {
     return fits;
   }
 
-  synchronized void reduceBorrowedTo(Holder holder, Object stream, int count) {
+  synchronized void releaseSlotsAbove(Holder holder, Object stream, int count) {
     borrowed.setItemSize(holder, stream, count);
   }
 }

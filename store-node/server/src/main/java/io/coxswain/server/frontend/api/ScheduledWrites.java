@@ -111,7 +111,7 @@ final class ScheduledWrites {
   private Flow flowOf(Holder holder, MessageLite request) {
     return facts
         .tenants()
-        .ofRequest(holder.isUser() ? holder.name() : "", firstKey(request))
+        .findForRequest(holder.isUser() ? holder.name() : "", firstKey(request))
         .filter(tenant -> tenant.getMode() == TenantMode.TENANT_MODE_ENFORCE)
         .map(tenant -> new Flow(tenant.getName(), tenant.getWeight()))
         .orElseGet(() -> new Flow(holder, 1));

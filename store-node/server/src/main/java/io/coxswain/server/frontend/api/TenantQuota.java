@@ -87,15 +87,15 @@ final class TenantQuota {
     return switch (request) {
       case PutRequest put -> {
         TenantDemand demand = new TenantDemand(space, put);
-        yield withKeyMemoryExcesses(demand.exceededLimits(), space, () -> demand);
+        yield addExceededKeyMemoryLimits(demand.exceededLimits(), space, () -> demand);
       }
       case TxnRequest txn ->
-          withKeyMemoryExcesses(
+          addExceededKeyMemoryLimits(
               unavoidablyExceededLimits(space, txn),
               space,
               () -> new TenantDemand(space, putsOf(txn).toList()));
       case LeaseGrantRequest _ ->
-          TenantExcess.ofLease(
+          TenantExcess.forLeaseGrant(
               facts.tenants(), access.callerOf(caller).user(), facts::leaseCountOf);
       default -> List.of();
     };
@@ -122,7 +122,7 @@ final class TenantQuota {
   ///
   /// Members differ in memory, so this check must run before proposing. It is not known yet which
   /// transaction branch will run, so `demand` includes the puts of all branches.
-  private List<TenantExcess> withKeyMemoryExcesses(
+  private List<TenantExcess> addExceededKeyMemoryLimits(
       List<TenantExcess> excesses, TenantSpace space, Supplier<TenantDemand> demand) {
     long size = memory.bytesMax(Share.KEY_INDEX);
     long free = size - memory.used(Share.KEY_INDEX);

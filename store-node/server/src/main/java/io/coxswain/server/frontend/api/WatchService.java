@@ -13,7 +13,7 @@ import io.coxswain.server.frontend.api.watch.SharedEvent;
 import io.coxswain.server.frontend.api.watch.UnreadBytes;
 import io.coxswain.server.frontend.api.watch.UserWatchAccount;
 import io.coxswain.server.frontend.api.watch.WatchCall;
-import io.coxswain.server.frontend.api.watch.WatchConversation;
+import io.coxswain.server.frontend.api.watch.WatchRequestHandler;
 import io.coxswain.server.limits.memory.Holder;
 import io.coxswain.server.limits.memory.Ledger;
 import io.coxswain.server.statemachine.contract.MemberFacts;
@@ -53,7 +53,7 @@ final class WatchService extends WatchGrpc.WatchImplBase {
     UnreadBytes unread = new UnreadBytes(call, memory, clock);
     GrpcWatchOutlet outlet =
         new GrpcWatchOutlet(call, headers, unread, sharedEvents, callerAccount());
-    return new WatchConversation(watches, kv, access, keyBytesMax, outlet, call);
+    return new WatchRequestHandler(watches, kv, access, keyBytesMax, outlet, call);
   }
 
   private WatchAccount callerAccount() {

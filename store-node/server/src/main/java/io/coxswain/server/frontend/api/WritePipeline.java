@@ -33,7 +33,7 @@ final class WritePipeline {
       List.of(
           this::validate,
           this::authorize,
-          this::checkTenants,
+          this::checkTenantLimits,
           this::checkQuota,
           this::reserveResponseMemory);
 
@@ -107,7 +107,7 @@ final class WritePipeline {
         : access.runIfAuthorized(write.caller, write::authorize, () -> PASSED);
   }
 
-  private CompletableFuture<Void> checkTenants(Write write) {
+  private CompletableFuture<Void> checkTenantLimits(Write write) {
     return tenants.check(write.caller, write.request);
   }
 
@@ -117,7 +117,7 @@ final class WritePipeline {
 
   private CompletableFuture<Void> reserveResponseMemory(Write write) {
     long bytes = write.responseBytes.applyAsLong(write.authorizationNanos);
-    return TxnResponses.needsPermit(bytes)
+    return TxnResponses.needsMemoryReservation(bytes)
         ? responses.reserveMemory(bytes, write.call).thenAccept(permit -> write.permit = permit)
         : PASSED;
   }

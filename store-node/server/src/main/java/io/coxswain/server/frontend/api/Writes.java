@@ -61,7 +61,7 @@ final class Writes {
     return RequestFailed.catchRejection(() -> {
       RequestChecks.checkSize(request, maxRequestBytes);
       return access.runIfAuthorized(
-          caller, request, () -> proposeTimed(caller, kind, request, claim));
+          caller, request, () -> proposeAndRecordLatency(caller, kind, request, claim));
     });
   }
 
@@ -71,10 +71,10 @@ final class Writes {
   CompletableFuture<Applied> proposeAuthorized(
       CallerIdentity caller, RequestKind kind, MessageLite request, WriteClaim claim) {
     RequestChecks.checkSize(request, maxRequestBytes);
-    return proposeTimed(caller, kind, request, claim);
+    return proposeAndRecordLatency(caller, kind, request, claim);
   }
 
-  private CompletableFuture<Applied> proposeTimed(
+  private CompletableFuture<Applied> proposeAndRecordLatency(
       CallerIdentity caller, RequestKind kind, MessageLite request, WriteClaim claim) {
     CompletableFuture<Applied> result =
         times.time(

@@ -56,7 +56,7 @@ final class BlockingCall<R extends MessageLite> {
     this.reservation = pool.newReservation(stream.origin().holder(), this::abort);
   }
 
-  void start(Executor threads, OwnServices services, WaitingCalls.Work<R> work) {
+  void start(Executor threads, InProcessClients services, WaitingCalls.Work<R> work) {
     client.setOnCancelHandler(this::abort);
     client.setOnReadyThreshold(1);
     client.setOnReadyHandler(ready::release);
@@ -69,7 +69,7 @@ final class BlockingCall<R extends MessageLite> {
     }
   }
 
-  private void run(OwnServices services, WaitingCalls.Work<R> work) {
+  private void run(InProcessClients services, WaitingCalls.Work<R> work) {
     ChunkSink.ON_BEHALF_OF.set(stream.origin());
     // Closing the context cancels every inner call that is still open.
     try (Context.CancellableContext innerCalls = Context.ROOT.withCancellation()) {
@@ -99,7 +99,7 @@ final class BlockingCall<R extends MessageLite> {
 
   /// Sends the only response of a unary call.
   void respond(R response) throws InterruptedException {
-    if (TxnResponses.needsPermit(response.getSerializedSize())) {
+    if (TxnResponses.needsMemoryReservation(response.getSerializedSize())) {
       setRetainedBytes(response.getSerializedSize());
     }
     send(response);
@@ -110,7 +110,7 @@ final class BlockingCall<R extends MessageLite> {
   /// @param source the stored data that the responses were made from, which stays in memory meanwhile
   void sendAll(List<R> responses, List<? extends MessageLite> source) throws InterruptedException {
     long bytes = source.stream().mapToLong(each -> RESPONSE_BYTES + each.getSerializedSize()).sum();
-    setRetainedBytes(TxnResponses.needsPermit(bytes) ? bytes : 0);
+    setRetainedBytes(TxnResponses.needsMemoryReservation(bytes) ? bytes : 0);
     for (R response : responses) {
       send(response);
       ready.drainPermits();
@@ -124,7 +124,7 @@ final class BlockingCall<R extends MessageLite> {
 
   private void send(R response) throws InterruptedException {
     int bytes = response.getSerializedSize();
-    if (TxnResponses.needsPermit(bytes)) {
+    if (TxnResponses.needsMemoryReservation(bytes)) {
       CompletableFuture<ResponseBudget.Grant> grant =
           responseBudget
               .queueFor(bytes)

@@ -40,7 +40,7 @@ final class ContenderQueue {
   /// How often a waiting contender's lease is renewed.
   private static final long RENEWAL_SECONDS = TTL_SECONDS / 3;
 
-  private final OwnServices services;
+  private final InProcessClients services;
   private final ByteString prefix;
 
   /// A contender's key in the queue.
@@ -56,7 +56,7 @@ final class ContenderQueue {
       boolean hasValue,
       boolean first) {}
 
-  ContenderQueue(OwnServices services, ByteString name) {
+  ContenderQueue(InProcessClients services, ByteString name) {
     this.services = services;
     this.prefix = name.concat(ByteString.copyFromUtf8("/"));
   }
@@ -80,7 +80,7 @@ final class ContenderQueue {
       action.run(contender);
       succeeded = true;
     } finally {
-      if (!succeeded && services.tryClaimCleanup()) {
+      if (!succeeded && services.tryBeginKeyCleanup()) {
         leaveQuietly(contender);
       }
     }
@@ -188,13 +188,13 @@ final class ContenderQueue {
   }
 
   /// Waits until `key` is deleted, and keeps `lease` alive meanwhile.
-  private void awaitDeletion(ByteString key, long from, long lease)
+  private void awaitDeletion(ByteString key, long fromRevision, long lease)
       throws InterruptedException, StatusException {
     services.keepAlive(lease);
     WatchCreateRequest watch =
         WatchCreateRequest.newBuilder()
             .setKey(key)
-            .setStartRevision(from)
+            .setStartRevision(fromRevision)
             .addFilters(WatchCreateRequest.FilterType.NOPUT)
             .build();
     BlockingClientCall<WatchRequest, WatchResponse> call = services.watch(watch);
@@ -225,9 +225,10 @@ final class ContenderQueue {
   /// Waits for the next change to `key` or, if `key` is empty, for any put under the prefix.
   ///
   /// @return the events, or an empty list if the caller must read the keys again
-  List<Event> awaitChanges(Optional<ByteString> key, long from)
+  List<Event> awaitChanges(Optional<ByteString> key, long fromRevision)
       throws InterruptedException, StatusException {
-    WatchCreateRequest.Builder watch = WatchCreateRequest.newBuilder().setStartRevision(from);
+    WatchCreateRequest.Builder watch =
+        WatchCreateRequest.newBuilder().setStartRevision(fromRevision);
     if (key.isPresent()) {
       watch.setKey(key.get());
     } else {
@@ -248,12 +249,12 @@ final class ContenderQueue {
     }
   }
 
-  /// Deletes a contender's key, unless it has been recreated since revision `created`.
-  ResponseHeader leave(ByteString key, long created) {
+  /// Deletes a contender's key, unless it has been recreated since revision `createRevision`.
+  ResponseHeader leave(ByteString key, long createRevision) {
     return services
         .txnUninterruptibly(
             TxnRequest.newBuilder()
-                .addCompare(compareCreateRevision(key, created))
+                .addCompare(compareCreateRevision(key, createRevision))
                 .addSuccess(
                     RequestOp.newBuilder()
                         .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key)))

@@ -93,13 +93,17 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
   }
 
   private static ResponseHeader proclaim(
-      OwnServices services, ByteString key, long created, long lease, ByteString value) {
+      InProcessClients services,
+      ByteString key,
+      long createRevision,
+      long lease,
+      ByteString value) {
     TxnResponse result =
         services
             .kv()
             .txn(
                 TxnRequest.newBuilder()
-                    .addCompare(ContenderQueue.compareCreateRevision(key, created))
+                    .addCompare(ContenderQueue.compareCreateRevision(key, createRevision))
                     .addSuccess(
                         RequestOp.newBuilder()
                             .setRequestPut(
@@ -152,7 +156,7 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
           while (true) {
             Optional<Observed> observed = sendLeader(queue, call);
             while (observed.isPresent()) {
-              observed = sendChanges(queue, observed.get(), call);
+              observed = sendLeaderValueChanges(queue, observed.get(), call);
             }
           }
         });
@@ -176,7 +180,7 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
   }
 
   /// Waits for the leader's next values and sends them. Returns empty if the leader has to be read again.
-  private static Optional<Observed> sendChanges(
+  private static Optional<Observed> sendLeaderValueChanges(
       ContenderQueue queue, Observed last, BlockingCall<LeaderResponse> call)
       throws InterruptedException, StatusException {
     List<Event> events =
@@ -195,8 +199,8 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
         : Optional.of(new Observed(last.key(), values.getLast().getHeader()));
   }
 
-  private static LeaderKey requireLeaderKey(boolean given, LeaderKey leader) {
-    if (!given) {
+  private static LeaderKey requireLeaderKey(boolean isPresent, LeaderKey leader) {
+    if (!isPresent) {
       throw unknownError("\"leader\" field must be provided");
     }
     return leader;

@@ -39,7 +39,7 @@ public final class LockService extends LockGrpc.LockImplBase {
   }
 
   private static LockResponse awaitLock(
-      OwnServices services, ContenderQueue queue, Contender contender)
+      InProcessClients services, ContenderQueue queue, Contender contender)
       throws InterruptedException, StatusException {
     if (contender.first()) {
       return LockResponse.newBuilder()

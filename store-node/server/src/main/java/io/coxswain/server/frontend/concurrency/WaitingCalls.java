@@ -33,7 +33,7 @@ public record WaitingCalls(
   /// The body of a call. An exception ends the call with its status.
   @FunctionalInterface
   interface Work<R extends MessageLite> {
-    void run(OwnServices services, BlockingCall<R> call)
+    void run(InProcessClients services, BlockingCall<R> call)
         throws InterruptedException, StatusException;
   }
 
@@ -53,7 +53,7 @@ public record WaitingCalls(
     new BlockingCall<>((ServerCallStreamObserver<R>) client, pool, bytes, responseBudget)
         .start(
             threads,
-            new OwnServices(
+            new InProcessClients(
                 services, CallerIdentity.current(), ChunkedResponses.current().writeClaim()),
             work);
   }

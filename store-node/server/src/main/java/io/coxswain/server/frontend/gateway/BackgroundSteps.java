@@ -59,11 +59,11 @@ final class BackgroundSteps {
     }
     if (!retryScheduled) {
       retryScheduled = true;
-      var _ = loop.schedule(this::retry, Pacing.RETRY_NANOS, TimeUnit.NANOSECONDS);
+      var _ = loop.schedule(this::retryThrottledSteps, Pacing.RETRY_NANOS, TimeUnit.NANOSECONDS);
     }
   }
 
-  private void retry() {
+  private void retryThrottledSteps() {
     retryScheduled = false;
     scheduleNext();
   }

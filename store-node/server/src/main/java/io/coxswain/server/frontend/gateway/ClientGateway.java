@@ -15,7 +15,7 @@ import io.coxswain.server.frontend.concurrency.ElectionService;
 import io.coxswain.server.frontend.concurrency.LockService;
 import io.coxswain.server.frontend.concurrency.WaitingCalls;
 import io.coxswain.server.frontend.gateway.health.HealthHandler;
-import io.coxswain.server.frontend.gateway.health.LongPage;
+import io.coxswain.server.frontend.gateway.health.LargePageHandler;
 import io.coxswain.server.frontend.gateway.health.MemberHealth;
 import io.coxswain.server.frontend.gateway.health.ProbeHandler;
 import io.coxswain.server.frontend.gateway.health.ProcessPages;
@@ -95,7 +95,7 @@ public final class ClientGateway {
     this.services.add(api.withAuthorization(api.redirects().service()));
     this.limits = limits;
     String name = InProcessServerBuilder.generateName();
-    toServices = channelTo(name);
+    toServices = openInProcessChannel(name);
     waiting = WaitingThreads.newExecutor();
     users =
         new AuthenticatedUsers(
@@ -107,7 +107,7 @@ public final class ClientGateway {
             Json.bodyBytesMax(api.maxInboundMessageBytes()),
             users,
             backend.facts().pacer());
-    StreamBudget open = inbound.connections().streamBudget();
+    StreamBudget open = inbound.connectionLimit().streamBudget();
     WaitingCalls calls =
         new WaitingCalls(
             toServices, waiting, open.streamPool(), open.waitingCallPool(), api.responseBudget());
@@ -128,7 +128,8 @@ public final class ClientGateway {
           inbound.tick();
           health.tick();
           api.redirects()
-              .tick(() -> inbound.connections().openConnections().forEach(ConnectionDrain::start));
+              .tick(() ->
+                  inbound.connectionLimit().openConnections().forEach(ConnectionDrain::start));
         };
     ticks =
         loops
@@ -153,7 +154,7 @@ public final class ClientGateway {
 
   /// The pools for open calls, by their label in the metrics.
   public Map<String, FairPool> pools() {
-    StreamBudget calls = clientRouter.inboundBudget().connections().streamBudget();
+    StreamBudget calls = clientRouter.inboundBudget().connectionLimit().streamBudget();
     return Map.of(
         "streams",
         calls.streamPool(),
@@ -162,7 +163,7 @@ public final class ClientGateway {
         "waiting_calls",
         calls.waitingCallPool(),
         "open_requests",
-        clientRouter.inboundBudget().openRequests());
+        clientRouter.inboundBudget().openRequestPool());
   }
 
   /// Every HTTP path that the client ports serve beside those of [JsonRoutes#METHODS].
@@ -177,15 +178,15 @@ public final class ClientGateway {
           metrics.registerCallback(LimitMetric.CLIENT_POOL_LIMIT, pool::capacity, name);
           metrics.registerCallback(LimitMetric.CLIENT_POOL_REJECTED, pool::rejectionCount, name);
         });
-    metrics.registerCallback(LimitMetric.CLIENT_CONNECTIONS, inbound.connections()::openCount);
+    metrics.registerCallback(LimitMetric.CLIENT_CONNECTIONS, inbound.connectionLimit()::openCount);
     metrics.registerCallback(
-        LimitMetric.CLIENT_CONNECTIONS_MAX, inbound.connections()::maxConnections);
+        LimitMetric.CLIENT_CONNECTIONS_MAX, inbound.connectionLimit()::maxConnections);
   }
 
   /// Returns an in-process channel that never goes idle. A connected channel opens each call on the
   /// calling thread, where `ChunkSink.OPENING` identifies the client. A reconnecting channel could
   /// open the call on another client's thread.
-  private static ManagedChannel channelTo(String name) {
+  private static ManagedChannel openInProcessChannel(String name) {
     return InProcessChannelBuilder.forName(name)
         .directExecutor()
         .idleTimeout(Long.MAX_VALUE, TimeUnit.DAYS)
@@ -239,7 +240,7 @@ public final class ClientGateway {
             loops,
             clientRouter
                 .inboundBudget()
-                .connections()
+                .connectionLimit()
                 .channelFactory(Sockets.serverChannelType(address), http1),
             api,
             services,
@@ -284,7 +285,11 @@ public final class ClientGateway {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    clientRouter.inboundBudget().connections().abortAll().awaitUninterruptibly(CLOSE_MILLIS_MAX);
+    clientRouter
+        .inboundBudget()
+        .connectionLimit()
+        .abortAll()
+        .awaitUninterruptibly(CLOSE_MILLIS_MAX);
     ports.forEach(ClientPort::close);
     toServices.shutdownNow();
     inProcess.shutdownNow();
@@ -309,11 +314,11 @@ public final class ClientGateway {
   }
 
   private static Map<String, Handler> httpHandlersByPath(
-      LongPage.Permits permits, MemberHealth health, Metrics metrics) {
+      LargePageHandler.Permits permits, MemberHealth health, Metrics metrics) {
     Map<String, Handler> pages = new HashMap<>();
     pages.put("/health", new GetOnly(new HealthHandler(health, metrics)));
-    ProbeHandler.livez(health, metrics).addTo(pages);
-    ProbeHandler.readyz(health, metrics).addTo(pages);
+    ProbeHandler.livez(health, metrics).registerRoutes(pages);
+    ProbeHandler.readyz(health, metrics).registerRoutes(pages);
     new ProcessPages(permits, metrics).registerRoutes(pages);
     return pages;
   }

@@ -48,7 +48,7 @@ public final class ClientPort {
             .channelFactory(listening)
             .bossEventLoopGroup(loops.group())
             .workerEventLoopGroup(loops.group())
-            .withChildOption(ChannelOption.SO_KEEPALIVE, Sockets.keepAlive(address))
+            .withChildOption(ChannelOption.SO_KEEPALIVE, Sockets.keepAliveOption(address))
             .directExecutor()
             .addServices(
                 services.stream()

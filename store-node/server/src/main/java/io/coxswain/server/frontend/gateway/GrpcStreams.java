@@ -83,7 +83,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
       int padding,
       boolean endOfStream)
       throws Http2Exception {
-    ChunkSink.OPENING.set(attachOutlet(context, streamId, headers));
+    ChunkSink.OPENING.set(attachChunkSink(context, streamId, headers));
     try {
       super.onHeadersRead(context, streamId, headers, padding, endOfStream);
     } finally {
@@ -104,7 +104,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
       int padding,
       boolean endOfStream)
       throws Http2Exception {
-    ChunkSink.OPENING.set(attachOutlet(context, streamId, headers));
+    ChunkSink.OPENING.set(attachChunkSink(context, streamId, headers));
     try {
       super.onHeadersRead(
           context, streamId, headers, streamDependency, weight, exclusive, padding, endOfStream);
@@ -131,7 +131,8 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
     return super.onDataRead(context, streamId, data, padding, endOfStream);
   }
 
-  private Outlet attachOutlet(ChannelHandlerContext context, int streamId, Http2Headers headers) {
+  private Outlet attachChunkSink(
+      ChannelHandlerContext context, int streamId, Http2Headers headers) {
     Outlet outlet = new Outlet(context, streamId, headers.path());
     Http2Stream stream = h2.connection().stream(streamId);
     if (stream != null && stream.getProperty(outlets) == null) {
@@ -147,18 +148,18 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
       if (endOfStream) {
         return; // The request fits in one frame, as most do.
       }
-      InboundBudget.Sender sender = outlet.sender();
+      InboundBudget.Sender sender = outlet.createSenderControl();
       known =
           new Unfinished(
               new GrpcMessages(),
-              inbound.begin(outlet.origin.holder(), BYTES_HELD_PER_BYTE, sender));
+              inbound.beginRequest(outlet.origin.holder(), BYTES_HELD_PER_BYTE, sender));
       outlet.unfinished = known;
     }
     long incomplete = known.messages().scan(data);
     if (incomplete == 0 || endOfStream) {
       known.arrival().markComplete(outlet.path == null ? "" : outlet.path);
     } else {
-      known.arrival().recordPartial(incomplete, known.messages().declaredBytes());
+      known.arrival().recordReceivedBytes(incomplete, known.messages().declaredBytes());
     }
   }
 
@@ -219,20 +220,20 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
       objectBytes += parsedBytes;
       boolean admitted = tryReserve(receivedBytes);
       if (!admitted) {
-        sender().refuse();
+        createSenderControl().refuse();
       }
       return admitted;
     }
 
-    InboundBudget.Sender sender() {
+    InboundBudget.Sender createSenderControl() {
       return flow.createSenderControl(context, streamId, () -> rejectStream(context, streamId));
     }
 
     private boolean tryReserve(long wireBytes) {
       if (retained == null) {
-        retained = inbound.openRequests().newReservation(origin.holder(), this::reset);
+        retained = inbound.openRequestPool().newReservation(origin.holder(), this::reset);
       }
-      return retained.tryResize(inbound.retainedCost(wireBytes) + objectBytes);
+      return retained.tryResize(inbound.openRequestCost(wireBytes) + objectBytes);
     }
 
     void release() {

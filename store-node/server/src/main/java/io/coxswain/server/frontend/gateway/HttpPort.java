@@ -29,7 +29,7 @@ public final class HttpPort implements AutoCloseable {
             .channelFactory(
                 router
                     .inboundBudget()
-                    .connections()
+                    .connectionLimit()
                     .channelFactory(Sockets.serverChannelType(address), true))
             .childHandler(
                 new ChannelInitializer<>() {

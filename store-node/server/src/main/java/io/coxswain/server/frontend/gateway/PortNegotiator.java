@@ -26,8 +26,8 @@ final class PortNegotiator {
       InboundFlow flow = InboundFlow.install(h2);
       h2.decoder().frameListener(new GrpcStreams(h2, flow, inbound, clientStreamingPaths));
       h2.decoder().frameListener(new JsonStreams(h2, flow, router));
-      StreamLimit.install(h2, inbound.connections());
-      return security.firstHandler(new ProtocolDetector(grpc, http1, inbound.connections()));
+      StreamLimit.install(h2, inbound.connectionLimit());
+      return security.firstHandler(new ProtocolDetector(grpc, http1, inbound.connectionLimit()));
     });
   }
 
@@ -39,7 +39,7 @@ final class PortNegotiator {
       h2.decoder()
           .frameListener(
               new GrpcStreams(h2, InboundFlow.install(h2), inbound, clientStreamingPaths));
-      StreamLimit.install(h2, inbound.connections());
+      StreamLimit.install(h2, inbound.connectionLimit());
       return security.firstHandler(grpc.grpcHandler());
     });
   }

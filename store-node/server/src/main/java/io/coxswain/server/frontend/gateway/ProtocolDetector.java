@@ -37,7 +37,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
 
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
-    negotiation.holdOrPass(context, event);
+    negotiation.holdIfNegotiationEvent(context, event);
   }
 
   @Override

@@ -57,10 +57,10 @@ final class ProposalWindow {
   }
 
   long size() {
-    return isProbing() ? MIN : size;
+    return isMeasuringBaseline() ? MIN : size;
   }
 
-  private boolean isProbing() {
+  private boolean isMeasuringBaseline() {
     return probeRoundsLeft > 0;
   }
 
@@ -89,7 +89,7 @@ final class ProposalWindow {
 
   private void endRound(double latencyNanos) {
     long wallMillis = clock.wallMillis();
-    if (isProbing()) {
+    if (isMeasuringBaseline()) {
       boolean first = probeRoundsLeft == PROBE_ROUNDS;
       baselineNanos = first ? latencyNanos : Math.min(baselineNanos, latencyNanos);
       probeRoundsLeft--;

@@ -50,7 +50,7 @@ final class WeightedQueue<T> {
 
   /// Returns true and charges the flow if a request may skip the queue. It may if the flow has
   /// nothing waiting and has not used more than its share.
-  boolean tryBypass(Flow flow, long cost) {
+  boolean trySkipQueue(Flow flow, long cost) {
     if (flows.containsKey(flow)) {
       return false;
     }

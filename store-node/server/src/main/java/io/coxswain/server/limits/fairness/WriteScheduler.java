@@ -99,7 +99,7 @@ public final class WriteScheduler {
         state = State.ENDED;
         inFlight.addAndGet(-cost);
         if (contended) {
-          admitWaiting().forEach(next -> next.admitted.complete(null));
+          admitWaitingWrites().forEach(next -> next.admitted.complete(null));
         }
         return;
       }
@@ -128,7 +128,7 @@ public final class WriteScheduler {
       return ticket;
     }
     Flow own = flow.get();
-    if (bypassing + cost <= ProposalWindow.MIN && queue.tryBypass(own, cost)) {
+    if (bypassing + cost <= ProposalWindow.MIN && queue.trySkipQueue(own, cost)) {
       ticket.state = State.BYPASSING;
       bypassing += cost;
     } else {
@@ -203,10 +203,10 @@ public final class WriteScheduler {
       }
     }
     ticket.state = State.ENDED;
-    return admitWaiting();
+    return admitWaitingWrites();
   }
 
-  private synchronized List<Ticket> admitWaiting() {
+  private synchronized List<Ticket> admitWaitingWrites() {
     boolean adapting = adaptive.getAsBoolean();
     List<Ticket> admitted = new ArrayList<>();
     while (windowHasCapacity(adapting)) {

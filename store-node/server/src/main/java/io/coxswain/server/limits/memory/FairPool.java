@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 /// more than the requester would have. Otherwise the request is rejected. So a holder within an equal share is neither rejected nor evicted.
 public final class FairPool {
   private final LongSupplier capacity;
-  private final Holdings<Reservation> holdings = new Holdings<>();
+  private final UsageByHolder<Reservation> holdings = new UsageByHolder<>();
   private long rejected;
 
   /// The total size of all reservations. It can be read without the lock.
@@ -68,7 +68,7 @@ public final class FairPool {
         long growth = wanted - size;
         long missing = Math.min(growth, holdings.total() + growth - limit);
         if (missing > 0) {
-          evicted = reclaimFromLargest(missing, holdings.heldBy(holder) + growth);
+          evicted = reclaimFromLargestHolders(missing, holdings.heldBy(holder) + growth);
           rejected += Math.max(1, evicted.size());
           if (evicted.isEmpty()) {
             return false;
@@ -95,7 +95,7 @@ public final class FairPool {
 
   /// Frees the amount `missing` by releasing the newest reservations of holders that use more than
   /// `level`. Releases nothing if that would not free enough.
-  private List<Reservation> reclaimFromLargest(long missing, long level) {
+  private List<Reservation> reclaimFromLargestHolders(long missing, long level) {
     List<Reservation> taken = new ArrayList<>();
     long freed = 0;
     while (freed < missing) {

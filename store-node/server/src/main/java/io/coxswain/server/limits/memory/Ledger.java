@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 /// Callers must release exactly the bytes that they reserved, once. The ledger keeps only totals.
 public final class Ledger {
   private record Account(AtomicLong taken, AtomicLong peak) {
-    void notePeak(long now) {
+    void updatePeak(long now) {
       if (now > peak.get()) {
         peak.accumulateAndGet(now, Math::max);
       }
@@ -48,7 +48,7 @@ public final class Ledger {
     AtomicLong taken = account.taken();
     for (long before = taken.get(); bytes <= bound - before; before = taken.get()) {
       if (taken.compareAndSet(before, before + bytes)) {
-        account.notePeak(before + bytes);
+        account.updatePeak(before + bytes);
         return true;
       }
     }
@@ -61,7 +61,7 @@ public final class Ledger {
   public void reserve(Share share, long bytes) {
     requireNonNegative(bytes);
     Account account = account(share);
-    account.notePeak(account.taken().addAndGet(bytes));
+    account.updatePeak(account.taken().addAndGet(bytes));
   }
 
   /// Releases reserved bytes.
@@ -94,13 +94,13 @@ public final class Ledger {
     requireNonNegative(bytes);
     Account account = account(share);
     account.taken().set(bytes);
-    account.notePeak(bytes);
+    account.updatePeak(bytes);
   }
 
   /// Makes the ledger read a share's usage from a component that already tracks it.
   ///
   /// @param bytes must be cheap and callable from any thread
-  public void measureWith(Share share, LongSupplier bytes) {
+  public void setUsageSupplier(Share share, LongSupplier bytes) {
     measured.put(share, bytes);
   }
 
@@ -110,7 +110,7 @@ public final class Ledger {
     return known == null ? account(share).taken().get() : known.getAsLong();
   }
 
-  /// Returns the highest usage so far, or the current usage for a share registered with [#measureWith].
+  /// Returns the highest usage so far, or the current usage for a share registered with [#setUsageSupplier].
   public long peak(Share share) {
     return Math.max(account(share).peak().get(), used(share));
   }

@@ -60,7 +60,7 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
   /// @throws IllegalArgumentException if the limit is below 64 MiB
   public static MemoryPlan forLimit(long limitMib) {
     long direct = Math.clamp(limitMib / 8, 64, 512);
-    long rest = limitMib - limitMib / 20 - direct - rocksBytes(limitMib * MIB) / MIB - JVM_MIB;
+    long rest = limitMib - limitMib / 20 - direct - rocksDbBytes(limitMib * MIB) / MIB - JVM_MIB;
     return of(limitMib * MIB, Math.clamp(rest * 10 / 11, 64, HEAP_MIB_MAX) * MIB, direct * MIB);
   }
 
@@ -70,22 +70,22 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
   }
 
   /// RocksDB's caches and memtables, outside of the heap.
-  public long rocksBytes() {
-    return rocksBytes(limitBytes);
+  public long rocksDbBytes() {
+    return rocksDbBytes(limitBytes);
   }
 
-  private static long rocksBytes(long limitBytes) {
+  private static long rocksDbBytes(long limitBytes) {
     return Math.clamp(limitBytes / 8, 64 * MIB, 1024 * MIB);
   }
 
   /// Returns the size of the process when the heap, the socket buffers and RocksDB are full.
   /// Because of their minimum sizes, it exceeds any limit below 342 MiB.
   public long peakProcessBytes() {
-    return heapBytes + directBytes + rocksBytes() + JVM_MIB * MIB;
+    return heapBytes + directBytes + rocksDbBytes() + JVM_MIB * MIB;
   }
 
   /// Returns the unassigned headroom for unexpected allocations.
-  public long reserveBytes() {
+  public long headroomBytes() {
     return limitBytes / 20;
   }
 

@@ -65,7 +65,7 @@ public final class WaitingPool<T extends WaitingPool.Entry> {
   private final FairQueue<T> newEntries = new FairQueue<>();
   private final SequencedSet<T> newEntriesByAge = new LinkedHashSet<>();
   private final Set<T> granted = new LinkedHashSet<>();
-  private final Holdings<T> holdings = new Holdings<>();
+  private final UsageByHolder<T> holdings = new UsageByHolder<>();
   private boolean preferNewEntry;
   private boolean newestTurn;
 
@@ -88,7 +88,7 @@ public final class WaitingPool<T extends WaitingPool.Entry> {
 
   /// Whether a request would have to wait: the pool is full, other entries are queued ahead of it,
   /// or `bytes` would exceed the holder's limit.
-  public boolean isFull(Holder holder, long bytes) {
+  public boolean mustWait(Holder holder, long bytes) {
     return used() >= limits.capacity
         || exceedsShare(holder, bytes)
         || nextHolderQueue(newEntries) != null
@@ -161,7 +161,7 @@ public final class WaitingPool<T extends WaitingPool.Entry> {
   }
 
   /// Returns the total size of the entries that have waited for [Limits#congestedNanos()].
-  public long congestedBytes() {
+  public long longWaitingBytes() {
     Stream<T> waiting = Stream.concat(continuations.stream(), newEntries.stream());
     return entriesOlderThan(limits.congestedNanos, waiting).mapToLong(Entry::bytes).sum();
   }
@@ -175,7 +175,7 @@ public final class WaitingPool<T extends WaitingPool.Entry> {
 
   /// Returns the oldest entry that has waited for [Limits#starvedNanos()] and whose holder uses no
   /// memory in this pool, or null.
-  public @Nullable T findStarvedEntryOfEmptyHolder() {
+  public @Nullable T findStarvedEntryOfHolderWithoutGrants() {
     return entriesOlderThan(limits.starvedNanos, newEntriesByAge.stream())
         .filter(each -> holdings.heldBy(each.holder) == 0)
         .findFirst()

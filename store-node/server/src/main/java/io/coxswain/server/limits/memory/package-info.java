@@ -8,7 +8,7 @@
 /// (`coxswain_memory_share_*`), and the parts outside the heap (`coxswain_memory_part_*`).
 ///
 /// Clients share each pool by `Holder`, which is a user, or a connection if authentication is
-/// disabled. `Holdings` finds the largest holder, and in a `FairQueue` holders take turns. A full
+/// disabled. `UsageByHolder` finds the largest holder, and in a `FairQueue` holders take turns. A full
 /// `FairPool` rejects or evicts the largest holder. A full `WaitingPool` queues requests.
 ///
 /// | Pool | Owner | Size | When it is full |

@@ -64,7 +64,7 @@ final class Account {
   }
 
   /// The share of one CPU that this kind of work took in the last round, divided by the weight.
-  double sharePerWeight(Work work) {
+  double cpuSharePerWeight(Work work) {
     return bucket(work).lastRound / weight;
   }
 
@@ -88,7 +88,7 @@ final class Account {
     perWeight.forEach((work, share) -> {
       bucket(work).allowance = share * weight;
       if (!paced) {
-        bucket(work).balanceNanos = burstNanos(work);
+        bucket(work).balanceNanos = bucketCapacityNanos(work);
       }
     });
     paced = true;
@@ -129,7 +129,8 @@ final class Account {
     buckets.forEach((work, bucket) ->
         bucket.balanceNanos =
             Math.min(
-                burstNanos(work), bucket.balanceNanos + (long) (bucket.allowance * elapsedNanos)));
+                bucketCapacityNanos(work),
+                bucket.balanceNanos + (long) (bucket.allowance * elapsedNanos)));
   }
 
   void endRound(long elapsedNanos) {
@@ -145,7 +146,7 @@ final class Account {
 
   /// Returns the token bucket's capacity. It is the CPU time that the account earns between two
   /// attempts to run deferred work, plus a margin for a late timer.
-  private long burstNanos(Work work) {
+  private long bucketCapacityNanos(Work work) {
     long interval = work == Work.WRITE ? Pacing.WRITE_BATCH_NANOS : Pacing.RETRY_NANOS;
     return (long) (bucket(work).allowance * (interval + Pacing.RETRY_NANOS));
   }

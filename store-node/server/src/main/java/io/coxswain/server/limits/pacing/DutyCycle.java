@@ -43,13 +43,14 @@ final class DutyCycle {
   /// Ends a round and adjusts the duty cycle to its mean scheduling delay. The round must have at
   /// least one sample.
   ///
-  /// @param used the largest CPU fraction that a paced user consumed. A reduction starts from this
+  /// @param usedCpuShare the largest CPU fraction that a paced user consumed. A reduction starts from this
   ///     value, because removing unused allowance has no effect.
-  void adaptToDelay(double used) {
+  void adaptToDelay(double usedCpuShare) {
     double delay = (double) delaySumNanos / samples - resolutionNanos;
     double next =
         delay > TARGET_NANOS
-            ? Math.min(share, used) * Math.clamp(TARGET_NANOS / delay, STRONGEST_CUT, MILDEST_CUT)
+            ? Math.min(share, usedCpuShare)
+                * Math.clamp(TARGET_NANOS / delay, STRONGEST_CUT, MILDEST_CUT)
             : share * GROWTH;
     startRound(Math.clamp(next, MIN, MAX));
   }
@@ -59,8 +60,8 @@ final class DutyCycle {
     startRound(MAX);
   }
 
-  private void startRound(double next) {
-    share = next;
+  private void startRound(double nextCpuShare) {
+    share = nextCpuShare;
     delaySumNanos = 0;
     resolutionNanos = RESOLUTION_NANOS_MAX;
     samples = 0;

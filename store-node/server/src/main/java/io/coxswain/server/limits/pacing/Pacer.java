@@ -128,7 +128,7 @@ public final class Pacer implements Pacing {
           current.all().stream().anyMatch(each -> isEnforced(each) && each.getUsersCount() > 0);
       accounts.clear();
     }
-    meters.drainWrites(
+    meters.drainWriteCounts(
         (user, writes) -> accountOf(Holder.user(user)).addLoad(writes * APPLY_NANOS));
     accounts.values().forEach(account -> account.endRound(elapsedNanos));
     accounts.values().removeIf(Account::isIdle);
@@ -179,11 +179,11 @@ public final class Pacer implements Pacing {
   /// unthrottled tenant `quiet` uses for this kind of work, or that tenant's total load if it is
   /// busy too.
   private static double minAllowancePerWeight(Account quiet, Work work) {
-    return quiet.cpuLoad() > HEAVY_LOAD ? quiet.loadPerWeight() : quiet.sharePerWeight(work);
+    return quiet.cpuLoad() > HEAVY_LOAD ? quiet.loadPerWeight() : quiet.cpuSharePerWeight(work);
   }
 
-  private static double maxOf(List<Account> some, ToDoubleFunction<Account> figure) {
-    return some.stream().mapToDouble(figure).max().orElseThrow();
+  private static double maxOf(List<Account> candidates, ToDoubleFunction<Account> metric) {
+    return candidates.stream().mapToDouble(metric).max().orElseThrow();
   }
 
   private synchronized boolean isOutOfTokens(Holder holder, Work work) {
@@ -201,7 +201,7 @@ public final class Pacer implements Pacing {
 
   private @Nullable Tenant tenantOf(Holder holder) {
     return holder.isUser()
-        ? tenants.ofUser(holder.name()).filter(Pacer::isEnforced).orElse(null)
+        ? tenants.findByUser(holder.name()).filter(Pacer::isEnforced).orElse(null)
         : null;
   }
 

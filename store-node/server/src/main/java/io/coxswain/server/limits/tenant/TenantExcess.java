@@ -10,10 +10,10 @@ public record TenantExcess(Tenant tenant, TenantResource resource) {
   /// Returns the tenant limit that granting the user one more lease would exceed, if any.
   ///
   /// @param leases returns the number of leases that a tenant has
-  public static List<TenantExcess> ofLease(
+  public static List<TenantExcess> forLeaseGrant(
       Tenants tenants, String user, ToLongFunction<Tenant> leases) {
     return tenants
-        .ofUser(user)
+        .findByUser(user)
         .filter(
             tenant -> TenantResource.LEASES.exceedsLimit(tenant, leases.applyAsLong(tenant) + 1))
         .map(tenant -> List.of(new TenantExcess(tenant, TenantResource.LEASES)))

@@ -25,8 +25,9 @@ public final class TenantMeters {
   /// @return true if the watcher may be created; the caller must then call [#closeWatcher] exactly
   ///     once
   public synchronized boolean tryOpenWatcher(Tenants tenants, String user) {
-    Tenant tenant = tenants.ofUser(user).orElse(null);
-    if (tenant != null && TenantResource.WATCHERS.exceedsLimit(tenant, watchersOf(tenant) + 1)) {
+    Tenant tenant = tenants.findByUser(user).orElse(null);
+    if (tenant != null
+        && TenantResource.WATCHERS.exceedsLimit(tenant, watcherCountOf(tenant) + 1)) {
       countExceeded(new TenantExcess(tenant, TenantResource.WATCHERS));
       if (tenant.getMode() == TenantMode.TENANT_MODE_ENFORCE) {
         return false;
@@ -40,7 +41,7 @@ public final class TenantMeters {
     watchers.computeIfPresent(user, (_, open) -> open == 1 ? null : open - 1);
   }
 
-  public long watchersOf(Tenant tenant) {
+  public long watcherCountOf(Tenant tenant) {
     return tenant.getUsersList().stream().mapToLong(user -> watchers.getOrDefault(user, 0L)).sum();
   }
 
@@ -53,7 +54,7 @@ public final class TenantMeters {
 
   /// Builds a resource's usage report from `used` and the counts of requests that exceeded its
   /// limit.
-  public TenantUsage usage(Tenant tenant, TenantResource resource, long used) {
+  public TenantUsage usageReport(Tenant tenant, TenantResource resource, long used) {
     return TenantUsage.newBuilder()
         .setUsed(used)
         .setRejected(exceededCount(tenant, resource, TenantMode.TENANT_MODE_ENFORCE))
@@ -67,13 +68,13 @@ public final class TenantMeters {
 
   /// Counts an applied write, whichever member proposed it, if its user belongs to a tenant.
   public void countWrite(Tenants tenants, String user) {
-    if (tenants.ofUser(user).isPresent()) {
+    if (tenants.findByUser(user).isPresent()) {
       writes.merge(user, 1L, Long::sum);
     }
   }
 
   /// Reports and resets each user's write count. Only one consumer may call it.
-  public void drainWrites(ObjLongConsumer<String> report) {
+  public void drainWriteCounts(ObjLongConsumer<String> report) {
     writes
         .keySet()
         .forEach(user -> report.accept(user, Objects.requireNonNull(writes.remove(user))));

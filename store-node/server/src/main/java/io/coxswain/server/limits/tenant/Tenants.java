@@ -75,7 +75,7 @@ public final class Tenants {
     return Optional.ofNullable(byName.get(name));
   }
 
-  public Optional<Tenant> ofUser(String user) {
+  public Optional<Tenant> findByUser(String user) {
     return Optional.ofNullable(byUser.get(user));
   }
 
@@ -93,11 +93,11 @@ public final class Tenants {
   ///
   /// @param user empty without authentication
   /// @param firstKey empty if the request has no key
-  public Optional<Tenant> ofRequest(String user, ByteString firstKey) {
+  public Optional<Tenant> findForRequest(String user, ByteString firstKey) {
     List<Tenant> covering = firstKey.isEmpty() ? List.of() : tenantsOfKey(firstKey);
     return !covering.isEmpty() && covering.getFirst().getUsersCount() == 0
         ? Optional.of(covering.getFirst())
-        : ofUser(user);
+        : findByUser(user);
   }
 
   /// Finds the longest registered prefix of `key`. The search starts at the last prefix that sorts

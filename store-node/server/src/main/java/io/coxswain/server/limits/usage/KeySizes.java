@@ -49,7 +49,7 @@ public final class KeySizes {
     while (!open.isEmpty() && !key.startsWith(open.element().getName())) {
       addIfAmongLargest(largestPrefixes, open.pop());
     }
-    ByteString prefix = prefixes.of(key);
+    ByteString prefix = prefixes.prefixOf(key);
     if (open.isEmpty() || !open.element().getName().equals(prefix)) {
       open.push(KeysSize.newBuilder().setName(prefix));
     }

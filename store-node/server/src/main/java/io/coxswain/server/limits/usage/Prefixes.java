@@ -17,7 +17,7 @@ public record Prefixes(int depth) {
   }
 
   /// Returns the key's prefix, which is empty if the key has no slash.
-  ByteString of(ByteString key) {
+  ByteString prefixOf(ByteString key) {
     int end = 0;
     int slashes = 0;
     for (int i = 0; i < Math.min(key.size(), BYTES_MAX) && slashes < depth; i++) {

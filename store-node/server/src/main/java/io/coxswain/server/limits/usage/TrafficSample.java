@@ -63,7 +63,7 @@ public final class TrafficSample {
   }
 
   private Traffic.Builder getOrCreateRow(Client client, String method, @Nullable ByteString key) {
-    Row row = new Row(client, method, key == null ? null : prefixes.of(key));
+    Row row = new Row(client, method, key == null ? null : prefixes.prefixOf(key));
     if (rows.size() >= ROWS_WITH_PREFIX_MAX && !rows.containsKey(row)) {
       row = new Row(client, method, null);
     }

@@ -96,11 +96,11 @@ public final class Launcher {
     MemoryPlan plan = MemoryPlan.forLimit(Math.min(memoryMib, requestedMemoryMib(environment)));
     List<String> options = new ArrayList<>();
     options.add("@" + home.resolve("conf/java.options"));
-    options.add("-Xmx" + mebibytes(plan.heapBytes()));
-    options.add("-XX:NewSize=" + mebibytes(plan.youngGenerationBytes() / 4));
-    options.add("-XX:MaxNewSize=" + mebibytes(plan.youngGenerationBytes()));
-    options.add("-XX:G1HeapRegionSize=" + mebibytes(MemoryPlan.REGION_BYTES));
-    options.add("-XX:MaxDirectMemorySize=" + mebibytes(plan.directBytes()));
+    options.add("-Xmx" + formatMebibytes(plan.heapBytes()));
+    options.add("-XX:NewSize=" + formatMebibytes(plan.youngGenerationBytes() / 4));
+    options.add("-XX:MaxNewSize=" + formatMebibytes(plan.youngGenerationBytes()));
+    options.add("-XX:G1HeapRegionSize=" + formatMebibytes(MemoryPlan.REGION_BYTES));
+    options.add("-XX:MaxDirectMemorySize=" + formatMebibytes(plan.directBytes()));
     options.add("-Dcoxswain.memory.mib=" + (plan.limitBytes() >> 20));
     options.add("-Djava.library.path=" + home.resolve("lib/native"));
     options.add("-Djava.security.properties=" + home.resolve("conf/names.security"));
@@ -121,7 +121,7 @@ public final class Launcher {
     return requested.matches("[0-9]{1,12}") ? Long.parseLong(requested) : Long.MAX_VALUE;
   }
 
-  private static String mebibytes(long bytes) {
+  private static String formatMebibytes(long bytes) {
     return (bytes >> 20) + "m";
   }
 

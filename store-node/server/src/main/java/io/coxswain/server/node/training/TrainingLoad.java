@@ -20,7 +20,7 @@ import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.api.etcd.WatchCreateRequest;
 import io.coxswain.api.etcd.WatchGrpc;
 import io.coxswain.api.etcd.WatchRequest;
-import io.coxswain.server.node.warmup.Discard;
+import io.coxswain.server.node.warmup.DiscardingObserver;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
@@ -114,7 +114,8 @@ public final class TrainingLoad {
   }
 
   private static void watchAll(ManagedChannel channel) {
-    StreamObserver<WatchRequest> requests = WatchGrpc.newStub(channel).watch(new Discard<>());
+    StreamObserver<WatchRequest> requests =
+        WatchGrpc.newStub(channel).watch(new DiscardingObserver<>());
     requests.onNext(
         WatchRequest.newBuilder()
             .setCreateRequest(

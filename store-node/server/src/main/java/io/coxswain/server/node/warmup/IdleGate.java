@@ -56,7 +56,7 @@ final class IdleGate {
 
   IdleGate(Load load, long nowNanos) {
     this.load = load;
-    budgetCores = SHARE_OF_LIMIT * load.limitCores();
+    budgetCores = SHARE_OF_LIMIT * load.cpuLimitCores();
     last = sampleLoad(nowNanos);
     quietAtNanos = nowNanos;
     idleAtNanos = nowNanos;

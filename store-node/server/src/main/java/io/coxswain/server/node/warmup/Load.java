@@ -22,7 +22,7 @@ public interface Load {
   long cpuNanos();
 
   /// The CPU limit, or 0 if there is none.
-  double limitCores();
+  double cpuLimitCores();
 
   long throttledPeriods();
 }

@@ -83,7 +83,7 @@ public final class SystemLoad implements Load {
   }
 
   @Override
-  public double limitCores() {
+  public double cpuLimitCores() {
     return host.get().cpuLimitCores();
   }
 

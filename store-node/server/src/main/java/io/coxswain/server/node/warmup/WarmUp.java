@@ -93,7 +93,7 @@ public final class WarmUp {
     if (!Epoll.isAvailable()) {
       return Optional.of("epoll is not available");
     }
-    if (load.limitCores() > 0 && load.limitCores() < 1) {
+    if (load.cpuLimitCores() > 0 && load.cpuLimitCores() < 1) {
       return Optional.of("the CPU limit is below one core, so the compiler would be throttled");
     }
     if (!load.hasSpareHeap()) {
@@ -185,7 +185,8 @@ public final class WarmUp {
     return () -> awaitGate(gate, deadlineNanos);
   }
 
-  private void runCluster(ScratchCluster.Transport transport, Pace pace, BooleanSupplier unfinished)
+  private void runCluster(
+      ScratchCluster.Transport transport, Pace pace, BooleanSupplier shouldContinue)
       throws IOException, InterruptedException {
     starts++;
     running.set(true);
@@ -200,7 +201,7 @@ public final class WarmUp {
       Workload workload = new Workload(cluster, () -> requests++);
       workload.runRound();
       workload.failOver();
-      while (unfinished.getAsBoolean()) {
+      while (shouldContinue.getAsBoolean()) {
         workload.runRound();
       }
     } catch (Pace.Stopped _) {

@@ -201,7 +201,8 @@ final class Workload {
   /// keys.
   private void openWatches() {
     StreamObserver<WatchRequest> stream =
-        WatchGrpc.newStub(channel(leader + steps / STEPS_PER_ROUND % 2)).watch(new Discard<>());
+        WatchGrpc.newStub(channel(leader + steps / STEPS_PER_ROUND % 2))
+            .watch(new DiscardingObserver<>());
     for (int i = 0; i < WATCHERS; i++) {
       WatchCreateRequest.Builder create =
           WatchCreateRequest.newBuilder().setKey(key(steps + i / 2));
@@ -225,7 +226,7 @@ final class Workload {
     for (int member = 0; member < ids.length; member++) {
       LeaseGrpc.LeaseStub stub = LeaseGrpc.newStub(channel(member));
       streams.run(() ->
-          stub.leaseKeepAlive(new Discard<>())
+          stub.leaseKeepAlive(new DiscardingObserver<>())
               .onNext(LeaseKeepAliveRequest.newBuilder().setID(id).build()));
       sendAndAwait(member, KVGrpc.getPutMethod(), putRequest(steps + member).setLease(id).build());
     }

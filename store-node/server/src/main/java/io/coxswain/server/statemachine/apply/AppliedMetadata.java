@@ -22,7 +22,7 @@ public record AppliedMetadata(
     MemberList members,
     ClusterLevel features) {
 
-  AppliedMetadata withApplied(long newIndex, long newTerm) {
+  AppliedMetadata withAppliedIndex(long newIndex, long newTerm) {
     return new AppliedMetadata(newIndex, newTerm, conf, timing, members, features);
   }
 

@@ -9,7 +9,7 @@ import io.coxswain.server.statemachine.auth.AccessRules;
 /// Source: etcd `server/etcdserver/apply/auth.go`.
 record AuthGate(AccessRules rules, Executor next) implements Executor {
   @Override
-  public Result execute(Command command, Group group) {
+  public Result execute(Command command, ApplyGroup group) {
     try {
       rules.authorize(group.caller(), command.request());
     } catch (RequestFailed refused) {

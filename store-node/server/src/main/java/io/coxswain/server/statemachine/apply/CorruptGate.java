@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 /// Source: etcd `server/etcdserver/apply/corrupt.go`.
 record CorruptGate(Predicate<AlarmType> raised, Executor next) implements Executor {
   @Override
-  public Result execute(Command command, Group group) {
+  public Result execute(Command command, ApplyGroup group) {
     boolean refused =
         raised.test(AlarmType.CORRUPT)
             && switch (command) {

@@ -150,7 +150,7 @@ public final class EtcdLogTranslator {
     }
     Request decoded = Request.decode(bytes, index);
     InternalRaftRequest.Builder known =
-        ((InternalRaftRequest) UnknownFields.drop(request)).toBuilder();
+        ((InternalRaftRequest) UnknownFields.removeFrom(request)).toBuilder();
     switch (decoded.command()) {
       case Command.Put _, Command.DeleteRange _, Command.Txn _ -> {}
       // Skip authorization: etcd does not authorize these requests when it applies them.

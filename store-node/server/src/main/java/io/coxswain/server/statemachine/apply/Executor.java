@@ -4,5 +4,5 @@ package io.coxswain.server.statemachine.apply;
 /// delegates to the next.
 @FunctionalInterface
 interface Executor {
-  Result execute(Command command, Group group);
+  Result execute(Command command, ApplyGroup group);
 }

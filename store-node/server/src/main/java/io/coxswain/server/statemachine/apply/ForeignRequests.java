@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 final class ForeignRequests {
   private ForeignRequests() {}
 
-  /// @param entry the name of the entry, for the error message
+  /// @param entryName the name of the entry, for the error message
   /// @throws IllegalArgumentException if no client could have sent the request
-  static void validate(Command command, String entry) {
+  static void validate(Command command, String entryName) {
     try {
       switch (command) {
         case Command.Put(var request) -> RequestChecks.checkPut(request);
@@ -29,7 +29,7 @@ final class ForeignRequests {
       }
     } catch (RequestFailed invalid) {
       throw new IllegalArgumentException(
-          "%s is not a valid request: %s".formatted(entry, invalid.getMessage()), invalid);
+          "%s is not a valid request: %s".formatted(entryName, invalid.getMessage()), invalid);
     }
   }
 

@@ -110,13 +110,13 @@ public final class ImportGate implements Executor {
   }
 
   @Override
-  public Result execute(Command command, Group group) {
+  public Result execute(Command command, ApplyGroup group) {
     return isFollowing() && ForeignRequests.changesData(command)
         ? new Result.Refused(WireError.NOT_CAPABLE)
         : next.execute(command, group);
   }
 
-  Result apply(Command.Import command, Group group) {
+  Result apply(Command.Import command, ApplyGroup group) {
     ImportRequest request = command.request();
     if (isFollowing() && request.getSequence() == state.getSequence()) {
       command.changes().forEach(change -> apply(change, group));
@@ -139,7 +139,7 @@ public final class ImportGate implements Executor {
         ImportResponse.newBuilder().setState(state).setRevision(revision).build(), revision);
   }
 
-  private void apply(Request change, Group group) {
+  private void apply(Request change, ApplyGroup group) {
     if (change.command() instanceof Command.Alarm(AlarmRequest request)) {
       Set<AlarmMember> alarms = ForeignRequests.alarmsAfter(state.getAlarmsList(), request);
       state = state.toBuilder().clearAlarms().addAllAlarms(alarms).build();

@@ -34,35 +34,36 @@ final class KeyCommands {
     this.operations = new KeyOperations(leases);
   }
 
-  Result put(PutRequest request, Group group) {
+  Result put(PutRequest request, ApplyGroup group) {
     WriteTxn txn = beginTxn(group);
     Optional<WireError> refusal = operations.validate(txn, request);
     if (refusal.isEmpty() && tenants.exceedsEnforcedLimit(request, group)) {
-      return reject(txn, group, WireError.NO_SPACE);
+      return endTxnWithError(txn, group, WireError.NO_SPACE);
     }
     return refusal.isPresent()
-        ? reject(txn, group, refusal.get())
-        : complete(txn, group, operations.put(txn, request, group.responseSpace()));
+        ? endTxnWithError(txn, group, refusal.get())
+        : endTxnWithResponse(txn, group, operations.put(txn, request, group.responseBudget()));
   }
 
-  Result deleteRange(DeleteRangeRequest request, Group group) {
+  Result deleteRange(DeleteRangeRequest request, ApplyGroup group) {
     WriteTxn txn = beginTxn(group);
-    return complete(txn, group, operations.deleteRange(txn, request, group.responseSpace()));
+    return endTxnWithResponse(
+        txn, group, operations.deleteRange(txn, request, group.responseBudget()));
   }
 
-  Result txn(TxnRequest request, Group group) {
+  Result txn(TxnRequest request, ApplyGroup group) {
     WriteTxn txn = beginTxn(group);
     TxnPlan plan = TxnPlan.chooseBranches(txn, request);
     Optional<WireError> refusal = plan.validate(txn, operations);
     if (refusal.isEmpty() && tenants.exceedsEnforcedLimit(plan, group)) {
-      return reject(txn, group, WireError.NO_SPACE);
+      return endTxnWithError(txn, group, WireError.NO_SPACE);
     }
     return refusal.isPresent()
-        ? reject(txn, group, refusal.get())
-        : complete(txn, group, plan.execute(txn, operations, group.responseSpace()));
+        ? endTxnWithError(txn, group, refusal.get())
+        : endTxnWithResponse(txn, group, plan.execute(txn, operations, group.responseBudget()));
   }
 
-  Result compact(CompactionRequest request, Group group) {
+  Result compact(CompactionRequest request, ApplyGroup group) {
     try {
       kv.compact(request.getRevision());
     } catch (KvReads.RevisionCompacted _) {
@@ -74,8 +75,8 @@ final class KeyCommands {
   }
 
   /// Raises the revision and marks it as compacted, so that every watcher has to list its keys again.
-  void skipRevisions(long count, Group group) {
-    kv.skipRevisions(count);
+  void skipRevisions(long count, ApplyGroup group) {
+    kv.bumpRevision(count);
     group.recordRevisionBump(revision(group));
   }
 
@@ -83,7 +84,7 @@ final class KeyCommands {
   ///
   /// @param keys the keys, in the same order on every member
   /// @return the revision after the deletion
-  long deleteLeaseKeys(List<ByteString> keys, Group group) {
+  long deleteLeaseKeys(List<ByteString> keys, ApplyGroup group) {
     WriteTxn txn = kv.beginChunked(group.undoableBatch(), group.chunkWriter(_ -> {}));
     keys.forEach(key -> txn.deleteRange(key, ByteString.EMPTY, false));
     long revision = txn.revision();
@@ -92,27 +93,27 @@ final class KeyCommands {
   }
 
   /// Returns the current revision, including the group's unpublished changes.
-  long revision(Group group) {
+  long revision(ApplyGroup group) {
     return endTxn(kv.begin(group.undoableBatch()), group);
   }
 
-  private WriteTxn beginTxn(Group group) {
+  private WriteTxn beginTxn(ApplyGroup group) {
     return kv.beginChunked(
         group.undoableBatch(),
         group.chunkWriter(changes -> updateLeaseAttachments(changes, group)));
   }
 
-  private Result complete(WriteTxn txn, Group group, MessageLite.Builder response) {
+  private Result endTxnWithResponse(WriteTxn txn, ApplyGroup group, MessageLite.Builder response) {
     long revision = endTxn(txn, group);
     return new Result.Done(response.build(), revision);
   }
 
-  private Result reject(WriteTxn txn, Group group, WireError error) {
+  private Result endTxnWithError(WriteTxn txn, ApplyGroup group, WireError error) {
     endTxn(txn, group);
     return new Result.Refused(error);
   }
 
-  private long endTxn(WriteTxn txn, Group group) {
+  private long endTxn(WriteTxn txn, ApplyGroup group) {
     long revision = txn.revision();
     List<Change> changes = txn.end();
     updateLeaseAttachments(changes, group);
@@ -120,7 +121,7 @@ final class KeyCommands {
     return revision;
   }
 
-  private void updateLeaseAttachments(List<Change> changes, Group group) {
+  private void updateLeaseAttachments(List<Change> changes, ApplyGroup group) {
     for (Change change : changes) {
       long lease = change.isDelete() ? 0 : change.keyValue().getLease();
       // A deletion can detach any number of keys from leases, so it uses the undoable batch, which

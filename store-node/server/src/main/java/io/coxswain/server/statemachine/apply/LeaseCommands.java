@@ -31,7 +31,8 @@ final class LeaseCommands {
   }
 
   /// @param ttlSecondsMin the minimum TTL under the timing in effect at this entry
-  Result grant(LeaseGrantRequest request, long ttlSecondsMin, FeatureLevel level, Group group) {
+  Result grant(
+      LeaseGrantRequest request, long ttlSecondsMin, FeatureLevel level, ApplyGroup group) {
     long id = request.getID();
     if (id == 0) {
       return new Result.Refused(WireError.LEASE_NOT_FOUND);
@@ -51,7 +52,7 @@ final class LeaseCommands {
         LeaseGrantResponse.newBuilder().setID(id).setTTL(ttlSeconds).build(), keys.revision(group));
   }
 
-  Result revoke(LeaseRevokeRequest request, Group group) {
+  Result revoke(LeaseRevokeRequest request, ApplyGroup group) {
     long id = request.getID();
     if (!leases.exists(id)) {
       return new Result.Refused(WireError.LEASE_NOT_FOUND);
@@ -61,7 +62,7 @@ final class LeaseCommands {
     return new Result.Done(LeaseRevokeResponse.getDefaultInstance(), revision);
   }
 
-  Result checkpoint(LeaseCheckpointRequest request, Group group) {
+  Result checkpoint(LeaseCheckpointRequest request, ApplyGroup group) {
     request
         .getCheckpointsList()
         .forEach(one -> leases.checkpoint(group.batch(), one.getID(), one.getRemainingTTL()));

@@ -41,9 +41,10 @@ public final class LevelEntries {
   /// @param revision the store's revision at that entry
   static ClusterLevel apply(
       ClusterLevel before, FeatureLevelChange change, long index, long revision) {
-    FeatureLevel level = FeatureLevel.require(change.getLevel(), "Raft log entry " + index);
+    FeatureLevel level =
+        FeatureLevel.requireSupported(change.getLevel(), "Raft log entry " + index);
     return change.getRecovery()
-        ? before.recoveredAs(change.getIncarnation(), revision)
+        ? before.afterQuorumRecovery(change.getIncarnation(), revision)
         : before.raisedTo(level, change.getIncarnation());
   }
 }

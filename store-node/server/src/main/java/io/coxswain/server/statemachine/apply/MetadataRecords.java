@@ -88,7 +88,7 @@ public final class MetadataRecords {
 
   private static ClusterLevel decodeLevel(byte[] bytes) {
     ByteBuffer fields = ByteBuffer.wrap(bytes);
-    FeatureLevel level = FeatureLevel.require((int) fields.getLong(), "The state store");
+    FeatureLevel level = FeatureLevel.requireSupported((int) fields.getLong(), "The state store");
     long incarnation = fields.getLong();
     List<EarlierIncarnation> earlier = new ArrayList<>();
     while (fields.hasRemaining()) {

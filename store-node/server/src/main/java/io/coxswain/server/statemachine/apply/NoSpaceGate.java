@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 /// because each member measures its own size. Source: etcd `server/etcdserver/apply/capped.go`.
 record NoSpaceGate(Predicate<AlarmType> raised, Executor next) implements Executor {
   @Override
-  public Result execute(Command command, Group group) {
+  public Result execute(Command command, ApplyGroup group) {
     boolean refused = raised.test(AlarmType.NOSPACE) && consumesSpace(command);
     return refused ? new Result.Refused(WireError.NO_SPACE) : next.execute(command, group);
   }

@@ -19,7 +19,7 @@ import java.util.List;
 public final class ReplayStarts {
   private ReplayStarts() {}
 
-  public static ReplayStart of(StateStore.View view, AppliedMetadata applied) throws IOException {
+  public static ReplayStart load(StateStore.View view, AppliedMetadata applied) throws IOException {
     ReplayStart.Builder start =
         ReplayStart.newBuilder()
             .setIndex(applied.index())
@@ -35,11 +35,12 @@ public final class ReplayStarts {
   }
 
   /// Writes everything in `start` except the tenants to a newly restored store.
-  public static void put(StateStore.Batch batch, AppliedMetadata empty, ReplayStart start) {
+  public static void put(
+      StateStore.Batch batch, AppliedMetadata initialMetadata, ReplayStart start) {
     var wire = start.getTiming();
     TimingHistory timing =
         wire.getEpoch() == 0
-            ? empty.timing()
+            ? initialMetadata.timing()
             : TimingHistory.of(
                 new Timing(
                     wire.getEpoch(),
@@ -48,7 +49,9 @@ public final class ReplayStarts {
                     wire.getJitterNanos()));
     ClusterLevel features = new ClusterLevel(levelOf(start), start.getIncarnation(), List.of());
     MetadataRecords.put(
-        batch, empty, empty.withApplied(start.getIndex(), 1).with(timing).with(features));
+        batch,
+        initialMetadata,
+        initialMetadata.withAppliedIndex(start.getIndex(), 1).with(timing).with(features));
     start.getAlarmsList().forEach(alarm -> AlarmStore.put(batch, alarm));
     if (start.hasStandby()) {
       StandbyGate.put(batch, start.getStandby());
@@ -60,7 +63,7 @@ public final class ReplayStarts {
   /// @throws io.coxswain.server.base.fault.StoreFault `FORMAT_TOO_NEW` if this version does not
   ///     support that level
   public static FeatureLevel levelOf(ReplayStart start) {
-    return FeatureLevel.require(start.getFeatureLevel(), "The snapshot");
+    return FeatureLevel.requireSupported(start.getFeatureLevel(), "The snapshot");
   }
 
   /// Converts a timing to its `coxswain.admin.v1` message.

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 /// effects.
 ///
 /// An entry that changes much data is written in several batches, with the applied index in the
-/// last ([Group]). The earlier batches are invisible until then: readers stay at the previous
+/// last ([ApplyGroup]). The earlier batches are invisible until then: readers stay at the previous
 /// revision, and crash recovery undoes them.
 ///
 /// After an exception the group is not published, and the process must exit, because the in-memory
@@ -65,7 +65,7 @@ public final class ReplicatedState implements StateMachine {
   private final LeaseStore leases;
   private final WatchFeed watchers;
   private final WorkObserver work;
-  private final Callers callers;
+  private final WaitingClients callers;
   private final AlarmStore alarms;
   private final AuthStore auth;
   private final CoordinationStore coordination;
@@ -129,11 +129,11 @@ public final class ReplicatedState implements StateMachine {
       LeaseStore leases,
       WatchFeed watchers,
       WorkObserver work,
-      Callers callers,
+      WaitingClients callers,
       TenantMeters tenantMeters,
       LargeEntryObserver largeEntries) {
     public StateMachineDependencies(
-        LeaseStore leases, WatchFeed watchers, WorkObserver work, Callers callers) {
+        LeaseStore leases, WatchFeed watchers, WorkObserver work, WaitingClients callers) {
       this(leases, watchers, work, callers, new TenantMeters(), LargeEntryObserver.NONE);
     }
   }
@@ -211,7 +211,7 @@ public final class ReplicatedState implements StateMachine {
   @Override
   public List<Outcome> apply(List<Entry> entries) {
     List<Outcome> outcomes = new ArrayList<>(entries.size());
-    try (Group group = new Group(store, appliedMetadata.index())) {
+    try (ApplyGroup group = new ApplyGroup(store, appliedMetadata.index())) {
       for (Entry entry : entries) {
         outcomes.add(apply(entry, group));
         if (group.isFull()) {
@@ -236,7 +236,7 @@ public final class ReplicatedState implements StateMachine {
   }
 
   /// Writes and publishes the entries applied since the last call, if there are any.
-  private void publish(Group group) {
+  private void publish(ApplyGroup group) {
     if (working.index() == appliedMetadata.index()) {
       return;
     }
@@ -253,7 +253,7 @@ public final class ReplicatedState implements StateMachine {
     if (!kv.isCompactionPending()) {
       return false;
     }
-    try (Group idle = new Group(store, appliedMetadata.index())) {
+    try (ApplyGroup idle = new ApplyGroup(store, appliedMetadata.index())) {
       WorkObserver.Timer timer = work.timeCompactionStep();
       kv.compactStep(idle.undoableBatch(), COMPACTION_RECORDS_IDLE);
       write(idle);
@@ -262,7 +262,7 @@ public final class ReplicatedState implements StateMachine {
     return kv.isCompactionPending();
   }
 
-  private void write(Group group) {
+  private void write(ApplyGroup group) {
     kv.seal(group.batch());
     MetadataRecords.put(group.batch(), appliedMetadata, working);
     group.write();
@@ -272,23 +272,23 @@ public final class ReplicatedState implements StateMachine {
     work.setCompactionPending(kv.isCompactionPending());
   }
 
-  private Outcome apply(Entry entry, Group group) {
+  private Outcome apply(Entry entry, ApplyGroup group) {
     if (entry.index() != working.index() + 1) {
       throw new IllegalStateException(
           "entry %d can't follow %d: each is applied once, in order"
               .formatted(entry.index(), working.index()));
     }
-    if (entry.sizeBytes() > Group.BYTES_MAX) {
+    if (entry.sizeBytes() > ApplyGroup.BYTES_MAX) {
       largeEntries.onEntryStarted(entry);
     }
     group.begin(entry);
     Outcome outcome = execute(entry, group);
-    group.end();
-    working = working.withApplied(entry.index(), entry.term());
+    group.endEntry();
+    working = working.withAppliedIndex(entry.index(), entry.term());
     return outcome;
   }
 
-  private Outcome execute(Entry entry, Group group) {
+  private Outcome execute(Entry entry, ApplyGroup group) {
     try {
       return switch (entry.payload()) {
         case Payload.Empty _ -> new Outcome.EmptyEntryApplied();
@@ -302,18 +302,18 @@ public final class ReplicatedState implements StateMachine {
     }
   }
 
-  private Outcome applyCommand(Bytes bytes, Entry entry, Group group) {
+  private Outcome applyCommand(Bytes bytes, Entry entry, ApplyGroup group) {
     Request request = Request.decode(bytes, entry.index());
     group.onFirstChunk(() -> {
       largeEntries.onEntryStarted(entry);
       callers.waiting().markLongRunning(request.proposer(), request.requestId());
     });
     tenants.countWrite(request.caller().user());
-    group.begin(request.caller(), callers.responseSpaceFor(request));
+    group.begin(request.caller(), callers.responseBudgetFor(request));
     WorkObserver.Timer timer = work.timeRequest(request.command().kind());
     Result result = executor.execute(request.command(), group);
     timer.stop(isSuccess(result));
-    if (group.responseSpace().isExceeded()) {
+    if (group.responseBudget().isExceeded()) {
       return new Outcome.ResponseOverLimit(request.proposer(), request.requestId());
     }
     return switch (result) {
@@ -335,7 +335,7 @@ public final class ReplicatedState implements StateMachine {
     };
   }
 
-  private Result applyCommand(Command command, Group group) {
+  private Result applyCommand(Command command, ApplyGroup group) {
     Consumer<KeyChange> observer = changeObserver;
     if (observer != null) {
       group.onChange(change ->
@@ -365,7 +365,7 @@ public final class ReplicatedState implements StateMachine {
       case Command.ChangeAuth(_, var request) -> changeAuth(request, group);
       case Command.Import changes -> imports.apply(changes, group);
       case Command.Standby change ->
-          standby.apply(change, position(group), working.features(), group);
+          standby.apply(change, currentLogPosition(group), working.features(), group);
     };
   }
 
@@ -379,7 +379,7 @@ public final class ReplicatedState implements StateMachine {
   }
 
   /// Returns the log position of the entry that is being applied.
-  private LogPosition position(Group group) {
+  private LogPosition currentLogPosition(ApplyGroup group) {
     Timing timing = working.timing().current();
     // Omit the election timeout in epoch 0, in which each member takes it from its own flags.
     return LogPosition.newBuilder()
@@ -391,14 +391,14 @@ public final class ReplicatedState implements StateMachine {
         .build();
   }
 
-  private Result changeTenants(TenantChange request, Group group) {
+  private Result changeTenants(TenantChange request, ApplyGroup group) {
     // Write the earlier entries first, because a tenant change computes the tenant's usage by
     // reading the store.
     publish(group);
     return new Result.Done(tenants.applyChange(request, group.batch()), keys.revision(group));
   }
 
-  private Result changeAuth(MessageLite request, Group group) {
+  private Result changeAuth(MessageLite request, ApplyGroup group) {
     try {
       return new Result.Done(
           auth.apply(request, group.index(), group.batch()), keys.revision(group));
@@ -407,21 +407,21 @@ public final class ReplicatedState implements StateMachine {
     }
   }
 
-  private Result publish(ClusterMemberAttrSetRequest request, Group group) {
+  private Result publish(ClusterMemberAttrSetRequest request, ApplyGroup group) {
     MemberList members =
         working.members().withAttributes(request.getMemberID(), request.getMemberAttributes());
     working = working.with(working.conf(), members);
     return emptyResult(group);
   }
 
-  private Result raiseFeatureLevel(FeatureLevelChange request, Group group) {
+  private Result raiseFeatureLevel(FeatureLevelChange request, ApplyGroup group) {
     working =
         working.with(
             LevelEntries.apply(working.features(), request, group.index(), keys.revision(group)));
     return emptyResult(group);
   }
 
-  private Result emptyResult(Group group) {
+  private Result emptyResult(ApplyGroup group) {
     return new Result.Done(EmptyResponse.getDefaultInstance(), keys.revision(group));
   }
 
@@ -437,7 +437,7 @@ public final class ReplicatedState implements StateMachine {
   /// Records new Raft timeouts in the applied state, accepting them by the same rule as the Raft
   /// core. The response contains the timeouts in effect, so the proposer can tell whether its
   /// change was accepted.
-  private Outcome applyTimingChange(Timing timing, Bytes context, Entry entry, Group group) {
+  private Outcome applyTimingChange(Timing timing, Bytes context, Entry entry, ApplyGroup group) {
     TimingHistory history = working.timing().advance(timing);
     working = working.with(history);
     Request.Origin origin = Request.originOf(context, entry.index());

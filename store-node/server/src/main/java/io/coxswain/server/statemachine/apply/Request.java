@@ -57,7 +57,7 @@ record Request(long proposer, long requestId, Caller caller, Command command) {
     InternalRaftRequest message =
         parse(Bytes.wrap(change.getRequest().toByteArray()), change.getIndex());
     return UnknownFields.existIn(message)
-        ? change.toBuilder().setRequest(UnknownFields.drop(message).toByteString()).build()
+        ? change.toBuilder().setRequest(UnknownFields.removeFrom(message).toByteString()).build()
         : change;
   }
 

@@ -52,7 +52,7 @@ public final class RequestEncoder {
     if (level.isBelow(kind.requiredLevel())) {
       throw new RequestFailed(WireError.NOT_CAPABLE);
     }
-    Message request = UnknownFields.drop((Message) received);
+    Message request = UnknownFields.removeFrom((Message) received);
     RequestHeader header = header(requestId, memberId, caller);
     byte[] bytes =
         new byte

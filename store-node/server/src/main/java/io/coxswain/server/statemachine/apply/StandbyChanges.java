@@ -80,7 +80,7 @@ public final class StandbyChanges {
       }
       PrimaryEntry entry = PrimaryEntry.of(message, index);
       if (entry instanceof PrimaryEntry.Change(Request request)) {
-        validate(request.command(), nameOf(index));
+        validate(request.command(), describeEntry(index));
         return affectsStandby(request.command()) ? entry : new PrimaryEntry.Empty();
       }
       return entry;
@@ -89,12 +89,12 @@ public final class StandbyChanges {
     }
   }
 
-  private static String nameOf(long index) {
+  private static String describeEntry(long index) {
     return "entry " + index + " of the primary";
   }
 
   private static String tooNewMessage(long index) {
-    return nameOf(index) + " is not supported by this version; upgrade the standby";
+    return describeEntry(index) + " is not supported by this version; upgrade the standby";
   }
 
   private static void validate(Command command, String name) {

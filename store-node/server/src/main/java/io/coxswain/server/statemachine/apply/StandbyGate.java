@@ -82,7 +82,7 @@ public final class StandbyGate implements Executor {
   }
 
   @Override
-  public Result execute(Command command, Group group) {
+  public Result execute(Command command, ApplyGroup group) {
     boolean allowed =
         role() == Role.PRIMARY
             || command instanceof Command.Standby
@@ -94,14 +94,14 @@ public final class StandbyGate implements Executor {
 
   /// @param localPosition the position of this command's entry in the local cluster's log
   Result apply(
-      Command.Standby command, LogPosition localPosition, ClusterLevel features, Group group) {
+      Command.Standby command, LogPosition localPosition, ClusterLevel features, ApplyGroup group) {
     StandbyChange change = command.request();
     switch (change.getChangeCase()) {
       case REPLAY -> replay(change.getReplay(), command.entries(), group);
       case DEMOTE -> demote(change.getDemote(), localPosition);
       case PROMOTE -> promote(localPosition, group);
       case FORCE -> forcePromote(change.getForce(), localPosition, group);
-      case ATTACH -> attach(change.getAttach());
+      case ATTACH -> attachToPrimary(change.getAttach());
       case FENCE -> fence(change.getFence(), localPosition);
       case FENCED -> acknowledgeFence(change.getFenced());
       case DIVERGE -> markDiverged(change.getDiverge());
@@ -133,23 +133,26 @@ public final class StandbyGate implements Executor {
     }
   }
 
-  private void promote(LogPosition localPosition, Group group) {
+  private void promote(LogPosition localPosition, ApplyGroup group) {
     if (role() == Role.STANDBY && state.getSuccessor() == localPosition.getIncarnation()) {
-      state = StandbyState.newBuilder().setPromotion(promotion(localPosition, group)).build();
+      state =
+          StandbyState.newBuilder().setPromotion(newPromotionRecord(localPosition, group)).build();
     }
   }
 
-  private void forcePromote(StandbyChange.Force force, LogPosition localPosition, Group group) {
+  private void forcePromote(
+      StandbyChange.Force force, LogPosition localPosition, ApplyGroup group) {
     if (role() == Role.STANDBY || (role() == Role.FENCED && !force.getUnlessFenced())) {
       state =
           StandbyState.newBuilder()
-              .setPromotion(promotion(localPosition, group).setForced(true).setMustFence(true))
+              .setPromotion(
+                  newPromotionRecord(localPosition, group).setForced(true).setMustFence(true))
               .build();
       keys.skipRevisions(force.getBumpRevision(), group);
     }
   }
 
-  private Promotion.Builder promotion(LogPosition localPosition, Group group) {
+  private Promotion.Builder newPromotionRecord(LogPosition localPosition, ApplyGroup group) {
     return Promotion.newBuilder()
         .setPredecessor(
             role() == Role.FENCED
@@ -162,7 +165,7 @@ public final class StandbyGate implements Executor {
         .setStart(localPosition);
   }
 
-  private void attach(StandbyChange.Attach attach) {
+  private void attachToPrimary(StandbyChange.Attach attach) {
     if (role() == Role.STANDBY
         && state.getPrimary().getIndex() == 0
         && attach.getDemotedIndex() == state.getDemotedIndex()
@@ -196,7 +199,7 @@ public final class StandbyGate implements Executor {
     }
   }
 
-  private void replay(StandbyChange.Replay replay, List<PrimaryEntry> entries, Group group) {
+  private void replay(StandbyChange.Replay replay, List<PrimaryEntry> entries, ApplyGroup group) {
     long index = state.getPrimary().getIndex();
     if (role() != Role.STANDBY
         || state.getDiverged()
@@ -235,7 +238,7 @@ public final class StandbyGate implements Executor {
 
   /// Applies a command from the primary's log. Alarm and role changes update only the recorded
   /// state of the primary, not this cluster's own alarms and role.
-  private Result applyPrimaryCommand(Command command, Group group) {
+  private Result applyPrimaryCommand(Command command, ApplyGroup group) {
     LogPosition primary = state.getPrimary();
     switch (command) {
       case Command.Alarm(var request) ->
@@ -244,7 +247,7 @@ public final class StandbyGate implements Executor {
                   .clearAlarms()
                   .addAllAlarms(ForeignRequests.alarmsAfter(primary.getAlarmsList(), request)));
       case Command.Standby(var change, _) ->
-          state = state.toBuilder().setSuccessor(successor(change, primary)).build();
+          state = state.toBuilder().setSuccessor(successorIncarnation(change, primary)).build();
       default -> {
         return commands.execute(command, group);
       }
@@ -254,7 +257,7 @@ public final class StandbyGate implements Executor {
 
   /// If the change demotes or fences the primary, returns the incarnation ID of the cluster that
   /// replaces it. Otherwise returns 0.
-  private static long successor(StandbyChange change, LogPosition primary) {
+  private static long successorIncarnation(StandbyChange change, LogPosition primary) {
     if (change.hasDemote() && change.getDemote().getSuccessor() != primary.getIncarnation()) {
       return change.getDemote().getSuccessor();
     }

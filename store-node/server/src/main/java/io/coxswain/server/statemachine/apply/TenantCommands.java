@@ -49,30 +49,33 @@ final class TenantCommands {
     meters.countWrite(accounts.tenants(), user);
   }
 
-  boolean exceedsEnforcedLimit(PutRequest put, Group group) {
-    return hasTenants()
-        && exceedsEnforcedLimit(new TenantDemand(accounts.space(), put).exceededLimits(), group);
-  }
-
-  boolean exceedsEnforcedLimit(TxnPlan plan, Group group) {
+  boolean exceedsEnforcedLimit(PutRequest put, ApplyGroup group) {
     return hasTenants()
         && exceedsEnforcedLimit(
-            new TenantDemand(accounts.space(), plan.operations().toList()).exceededLimits(), group);
+            new TenantDemand(accounts.spaceUsage(), put).exceededLimits(), group);
+  }
+
+  boolean exceedsEnforcedLimit(TxnPlan plan, ApplyGroup group) {
+    return hasTenants()
+        && exceedsEnforcedLimit(
+            new TenantDemand(accounts.spaceUsage(), plan.operations().toList()).exceededLimits(),
+            group);
   }
 
   /// Returns whether any of the exceeded limits is enforced, and counts them in the metrics. Only
   /// the member whose client waits counts them, so a request is counted once per cluster and not
   /// again after a restart.
-  private boolean exceedsEnforcedLimit(List<TenantExcess> excesses, Group group) {
-    if (group.isAwaited()) {
+  private boolean exceedsEnforcedLimit(List<TenantExcess> excesses, ApplyGroup group) {
+    if (group.hasWaitingClient()) {
       excesses.forEach(meters::countExceeded);
     }
     return TenantExcess.anyEnforced(excesses);
   }
 
-  boolean exceedsEnforcedLeaseLimit(Group group) {
+  boolean exceedsEnforcedLeaseLimit(ApplyGroup group) {
     return exceedsEnforcedLimit(
-        TenantExcess.ofLease(accounts.tenants(), group.caller().user(), leases::countOf), group);
+        TenantExcess.forLeaseGrant(accounts.tenants(), group.caller().user(), leases::countOf),
+        group);
   }
 
   /// Returns the user to store as a new lease's owner, or an empty string for none. The owner lets
@@ -80,7 +83,7 @@ final class TenantCommands {
   ///
   /// Owners are stored from feature level 2 on. They are also stored whenever tenants exist,
   /// because a restored cluster has tenants before its leader has raised the level again.
-  String ownerOfLease(FeatureLevel level, Group group) {
+  String ownerOfLease(FeatureLevel level, ApplyGroup group) {
     String user = group.caller().user();
     boolean storesOwners = !level.isBelow(FeatureLevel.TWO) || hasTenants();
     return storesOwners && TenantRules.isValidUserName(user) ? user : "";

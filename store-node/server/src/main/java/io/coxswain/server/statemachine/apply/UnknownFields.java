@@ -17,7 +17,7 @@ final class UnknownFields {
   private UnknownFields() {}
 
   /// The message without unknown fields at any depth; the same object if it has none.
-  static Message drop(Message message) {
+  static Message removeFrom(Message message) {
     if (!existIn(message)) {
       return message;
     }
@@ -27,7 +27,8 @@ final class UnknownFields {
         .getAllFields()
         .forEach((field, value) -> {
           if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
-            List<Message> parts = nestedMessages(value).stream().map(UnknownFields::drop).toList();
+            List<Message> parts =
+                nestedMessages(value).stream().map(UnknownFields::removeFrom).toList();
             known.setField(field, field.isRepeated() ? parts : parts.getFirst());
           }
         });

@@ -169,7 +169,7 @@ public final class AccessRules {
   /// @throws RequestFailed if the caller lacks it
   public void requireLeaseReadable(Caller caller, long lease) {
     if (auth.isEnabled()) {
-      checkLease(caller, lease, Permissions::readable);
+      authorizeLeaseKeys(caller, lease, Permissions::readable);
     }
   }
 
@@ -177,7 +177,7 @@ public final class AccessRules {
   /// caller could attach a key to a lease that other users depend on.
   private void requireLeaseWritable(Caller caller, long lease) {
     requireAuthenticated(caller);
-    checkLease(caller, lease, Permissions::writable);
+    authorizeLeaseKeys(caller, lease, Permissions::writable);
   }
 
   /// Requires write permission on the keys of every lease that the transaction's puts use. Each
@@ -187,7 +187,7 @@ public final class AccessRules {
     collectLeases(txn, leases);
     long nanos = 0;
     for (long lease : leases) {
-      nanos += checkLease(caller, lease, Permissions::writable);
+      nanos += authorizeLeaseKeys(caller, lease, Permissions::writable);
       if (nanos > txnNanosMax) {
         throw RequestFailed.withAdvice(
             WireError.REQUEST_TOO_LARGE,
@@ -214,7 +214,8 @@ public final class AccessRules {
   /// lease under one prefix takes one lookup whatever its size.
   ///
   /// @return the estimated cost in nanoseconds
-  private long checkLease(Caller caller, long lease, Function<Permissions, KeyRangeSet> permitted) {
+  private long authorizeLeaseKeys(
+      Caller caller, long lease, Function<Permissions, KeyRangeSet> permitted) {
     NavigableSet<ByteString> keys = keysOfLease.apply(lease);
     // A lease without keys passes even with a stale auth revision. All members must agree on this,
     // because it decides the result of log entries.

@@ -78,8 +78,10 @@ public final class AuthStore implements AuthReads {
           .setRangeEnd(TO_THE_END)
           .build();
 
-  final Records<User> users = new Records<>("user/", User.parser(), User::getRolesCount);
-  final Records<Role> roles = new Records<>("role/", Role.parser(), Role::getKeyPermissionCount);
+  final AuthRecordTable<User> users =
+      new AuthRecordTable<>("user/", User.parser(), User::getRolesCount);
+  final AuthRecordTable<Role> roles =
+      new AuthRecordTable<>("role/", Role.parser(), Role::getKeyPermissionCount);
   private final AtomicLong revision = new AtomicLong(1);
   private final PermissionCache permissions = new PermissionCache(this::computePermissions);
   private final SimpleTokens tokens = new SimpleTokens();

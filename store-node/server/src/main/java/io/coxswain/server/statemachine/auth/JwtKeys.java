@@ -34,18 +34,18 @@ record JwtKeys(Optional<Key> signing, Key verification) {
         return new JwtKeys(
             Optional.empty(),
             requireKeyType(
-                pem.publicKey(settings.publicKey()), settings.publicKey(), settings.method()));
+                pem.readPublicKey(settings.publicKey()), settings.publicKey(), settings.method()));
       }
       Key verification =
           requireKeyType(
               pem.derivePublicKey(settings.privateKey()), settings.privateKey(), settings.method());
       if (!settings.publicKey().isEmpty()
-          && !verification.equals(pem.publicKey(settings.publicKey()))) {
+          && !verification.equals(pem.readPublicKey(settings.publicKey()))) {
         throw new ConfigRefused(
             "auth: public and private keys don't match: --auth-token names %s and %s."
                 .formatted(settings.publicKey(), settings.privateKey()));
       }
-      return new JwtKeys(Optional.of(pem.key(settings.privateKey())), verification);
+      return new JwtKeys(Optional.of(pem.readPrivateKey(settings.privateKey())), verification);
     } catch (IOException unreadable) {
       throw new ConfigRefused(
           "auth: missing key data: a key in --auth-token cannot be used: "

@@ -18,7 +18,7 @@ import java.util.List;
 public final class StoredAuth {
   private final AuthStore store;
 
-  /// Loads the users and roles of a view into memory. [Records#BYTES_MAX] bounds their size.
+  /// Loads the users and roles of a view into memory. [AuthRecordTable#BYTES_MAX] bounds their size.
   public StoredAuth(StateStore.View view) throws IOException {
     this.store = AuthStore.load(view);
   }
@@ -56,7 +56,7 @@ public final class StoredAuth {
   /// Revokes all roles from all users, and recreates `root` as a certificate-only user.
   ///
   /// @return the name and former roles of each other user who had a role
-  public List<String> lockOutUsers(StateStore.Batch batch, boolean enabled) {
+  public List<String> lockOutUsers(StateStore.Batch batch, boolean authEnabled) {
     List<String> locked = new ArrayList<>();
     for (User user : List.copyOf(users())) {
       if (user.getRolesCount() > 0 && !user.getName().toStringUtf8().equals(AuthStore.ROOT)) {
@@ -74,7 +74,7 @@ public final class StoredAuth {
     restoreRevision(batch, store.revision() + 1);
     var _ =
         store.apply(
-            enabled
+            authEnabled
                 ? AuthEnableRequest.getDefaultInstance()
                 : AuthDisableRequest.getDefaultInstance(),
             0,
@@ -83,7 +83,7 @@ public final class StoredAuth {
   }
 
   /// Stores authentication as enabled.
-  public static void restoreEnabled(StateStore.Batch batch) {
+  public static void markAuthEnabled(StateStore.Batch batch) {
     batch.put(Family.AUTH, AuthStore.ENABLED, new byte[0]);
   }
 

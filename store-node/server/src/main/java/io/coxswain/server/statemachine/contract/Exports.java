@@ -8,11 +8,11 @@ import io.grpc.Status;
 /// requests fail with `TOO_MANY_REQUESTS`.
 public interface Exports {
   /// Sends the state as etcd's snapshot file: blobs of at most 128 KiB, then their SHA-256.
-  void snapshot(Receiver<SnapshotResponse> receiver);
+  void sendSnapshot(Receiver<SnapshotResponse> receiver);
 
   /// Sends one checksum over keys, leases, users, roles and members. Only the revision is set in
   /// the response header.
-  void hash(Receiver<HashResponse> receiver);
+  void sendHash(Receiver<HashResponse> receiver);
 
   /// Signals that a receiver has become ready or has closed.
   void wake();

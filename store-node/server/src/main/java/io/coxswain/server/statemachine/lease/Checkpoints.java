@@ -39,7 +39,7 @@ final class Checkpoints {
   private static final int STABLE_TERMS = 8;
 
   private final LeaseStore leaseStore;
-  private final LeaseAuthority authority;
+  private final LeaseRaftOperations authority;
   private final Clock clock;
   private final boolean enabled;
 
@@ -52,7 +52,7 @@ final class Checkpoints {
   private long recentTermNanos = Long.MAX_VALUE;
   private long roundAtNanos = Long.MAX_VALUE;
 
-  Checkpoints(LeaseStore leaseStore, LeaseAuthority authority, Clock clock, boolean enabled) {
+  Checkpoints(LeaseStore leaseStore, LeaseRaftOperations authority, Clock clock, boolean enabled) {
     this.leaseStore = leaseStore;
     this.authority = authority;
     this.clock = clock;
@@ -75,7 +75,7 @@ final class Checkpoints {
   /// Starts checkpointing when this member becomes leader.
   ///
   /// @param recentTermNanos how long the recent leaders lasted; `Long.MAX_VALUE` if unknown
-  void promote(long recentTermNanos) {
+  void onLeadershipAcquired(long recentTermNanos) {
     leaseStore.all().stream()
         .filter(lease -> lease.remainingSeconds() > 0)
         .forEach(this::markCheckpointed);
@@ -84,12 +84,12 @@ final class Checkpoints {
     scheduleNextRound(termStartNanos, leaseStore.size());
   }
 
-  void demote() {
+  void onLeadershipLost() {
     checkpointed.clear();
     roundAtNanos = Long.MAX_VALUE;
   }
 
-  /// When to call [#proposeDue] next; `Long.MAX_VALUE` = never.
+  /// When to call [#proposeIfDue] next; `Long.MAX_VALUE` = never.
   long nextDeadlineNanos() {
     return roundAtNanos;
   }
@@ -111,7 +111,7 @@ final class Checkpoints {
   /// Proposes checkpoints if a round is due. A lost checkpoint is proposed again in the next round.
   ///
   /// @param tracked the leases whose deadlines this leader has set
-  void proposeDue(long term, Collection<Lease> tracked) {
+  void proposeIfDue(long term, Collection<Lease> tracked) {
     long now = clock.nanoTime();
     if (roundAtNanos == Long.MAX_VALUE || now - roundAtNanos < 0) {
       return;
@@ -144,7 +144,7 @@ final class Checkpoints {
   }
 
   /// Clears all checkpoints proposed so far for these leases. Usually there are none, and the
-  /// future is already complete. Call [#markUncleared] if it fails.
+  /// future is already complete. Call [#onClearFailed] if it fails.
   CompletableFuture<Void> clear(Collection<Lease> renewed) {
     List<LeaseCheckpoint> cleared = new ArrayList<>();
     for (Lease lease : renewed) {
@@ -159,7 +159,7 @@ final class Checkpoints {
 
   /// Records that these leases may still have a checkpoint, applied or in flight, because [#clear]
   /// has failed.
-  void markUncleared(Collection<Lease> uncleared) {
+  void onClearFailed(Collection<Lease> uncleared) {
     if (enabled || recentTermNanos != Long.MAX_VALUE) {
       uncleared.forEach(this::markCheckpointed);
     }

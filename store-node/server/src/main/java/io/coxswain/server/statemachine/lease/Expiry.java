@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Tracks lease deadlines on the leader and finds expired leases. It is inactive from [#demote()]
-/// until the next [#promote]. Confined to the lessor's lane.
+/// Tracks lease deadlines on the leader and finds expired leases. It is inactive from [#stopTracking()]
+/// until the next [#startTracking]. Confined to the lessor's lane.
 ///
 /// A priority queue holds one scheduled check per lease. A renewal updates only the lease's
 /// deadline, not the queue. A check that finds a later deadline is rescheduled.
@@ -80,15 +80,15 @@ final class Expiry {
   ///
   /// @param seconds returns the remaining TTL of a lease
   /// @param extensionNanos extra time that is added to every deadline
-  void promote(ToLongFunction<Lease> seconds, long extensionNanos) {
-    demote();
+  void startTracking(ToLongFunction<Lease> seconds, long extensionNanos) {
+    stopTracking();
     tracking = true;
     for (Lease lease : leaseStore.all()) {
       track(lease, cappedTtlNanos(seconds.applyAsLong(lease)) + extensionNanos);
     }
   }
 
-  void demote() {
+  void stopTracking() {
     tracking = false;
     tracked.clear();
     checks.clear();
@@ -136,7 +136,7 @@ final class Expiry {
   }
 
   /// Returns the IDs of the leases to revoke, including retries, within the in-flight limit.
-  List<Long> takeExpired() {
+  List<Long> takeLeasesToRevoke() {
     long now = clock.nanoTime();
     List<Long> expired = new ArrayList<>();
     while (!revoking.isEmpty() && revoking.firstEntry().getValue().retryNanos() - now <= 0) {
@@ -144,7 +144,7 @@ final class Expiry {
       clearRevocation(late);
       startRevocation(late, now, expired);
     }
-    while (canCheckMore() && checks.element().atNanos() - now <= 0) {
+    while (canRunExpiryCheck() && checks.element().atNanos() - now <= 0) {
       Lease lease = checks.remove().lease();
       if (lease.deadlineNanos() - now <= 0 && pacing.isPacing()) {
         deferred.add(ownerOf(lease), lease);
@@ -152,7 +152,7 @@ final class Expiry {
         expireIfDue(lease, now, expired);
       }
     }
-    for (Lease lease = nextDeferred(); lease != null; lease = nextDeferred()) {
+    for (Lease lease = nextDeferredLease(); lease != null; lease = nextDeferredLease()) {
       deferred.markServed(ownerOf(lease), lease);
       expireIfDue(lease, now, expired);
     }
@@ -160,7 +160,7 @@ final class Expiry {
     return expired;
   }
 
-  private @Nullable Lease nextDeferred() {
+  private @Nullable Lease nextDeferredLease() {
     if (inFlight < (pacing.isPacing() ? PACED_IN_FLIGHT_MAX : IN_FLIGHT_MAX)) {
       for (SequencedSet<Lease> queue : deferred.holderQueues()) {
         if (!pacing.mustWait(ownerOf(queue.getFirst()), Work.LEASE_EXPIRY)) {
@@ -194,7 +194,7 @@ final class Expiry {
     return expiredCount.sum();
   }
 
-  /// Returns the time of the next [#takeExpired()] call; `Long.MAX_VALUE` if none is scheduled.
+  /// Returns the time of the next [#takeLeasesToRevoke()] call; `Long.MAX_VALUE` if none is scheduled.
   long nextDeadlineNanos() {
     long next = nextCheckOrRetryNanos();
     return !deferred.isEmpty() && (next == Long.MAX_VALUE || deferredUntilNanos - next < 0)
@@ -204,20 +204,20 @@ final class Expiry {
 
   private long nextCheckOrRetryNanos() {
     if (revoking.isEmpty()) {
-      return canCheckMore() ? checks.element().atNanos() : Long.MAX_VALUE;
+      return canRunExpiryCheck() ? checks.element().atNanos() : Long.MAX_VALUE;
     }
     long retry = revoking.firstEntry().getValue().retryNanos();
-    return canCheckMore() && checks.element().atNanos() - retry < 0
+    return canRunExpiryCheck() && checks.element().atNanos() - retry < 0
         ? checks.element().atNanos()
         : retry;
   }
 
-  private boolean canCheckMore() {
+  private boolean canRunExpiryCheck() {
     return inFlight < IN_FLIGHT_MAX && !checks.isEmpty();
   }
 
-  private void track(Lease lease, long forNanos) {
-    lease.setDeadlineNanos(clock.nanoTime() + forNanos);
+  private void track(Lease lease, long ttlNanos) {
+    lease.setDeadlineNanos(clock.nanoTime() + ttlNanos);
     tracked.put(lease.id(), lease);
     checks.add(new ExpiryCheck(lease, lease.deadlineNanos()));
   }

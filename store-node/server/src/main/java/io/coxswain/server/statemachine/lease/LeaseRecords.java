@@ -74,7 +74,7 @@ public final class LeaseRecords {
 
   /// Converts a record to its value in etcd's `lease` bucket, which uses the same key. Returns
   /// empty for an attachment record, which etcd does not store.
-  public static Optional<ByteString> export(byte[] key, byte[] value) {
+  public static Optional<ByteString> toEtcdValue(byte[] key, byte[] value) {
     if (!isLease(key)) {
       return Optional.empty();
     }

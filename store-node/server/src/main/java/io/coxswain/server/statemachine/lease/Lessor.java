@@ -46,7 +46,7 @@ public final class Lessor implements Lane<Lessor.Event> {
     record LessorWakeup() implements Event {}
 
     /// A client's keep-alive or time-to-live request.
-    record RequestReceived(LessorRequest question) implements Event {}
+    record RequestReceived(LessorRequest request) implements Event {}
   }
 
   /// The maximum number of requests that wait for a leadership confirmation. The same limit applies
@@ -55,7 +55,7 @@ public final class Lessor implements Lane<Lessor.Event> {
 
   private final Mailbox<Event> mailbox;
   private final LeaseStore leaseStore;
-  private final LeaseAuthority authority;
+  private final LeaseRaftOperations authority;
   private final Clock clock;
   private final Expiry expiry;
   private final Checkpoints checkpoints;
@@ -88,7 +88,7 @@ public final class Lessor implements Lane<Lessor.Event> {
   public Lessor(
       Mailbox<Event> mailbox,
       LeaseStore leaseStore,
-      LeaseAuthority authority,
+      LeaseRaftOperations authority,
       Clock clock,
       Supplier<Duration> revocationRetry,
       boolean checkpointing,
@@ -129,7 +129,7 @@ public final class Lessor implements Lane<Lessor.Event> {
   }
 
   /// Returns all lease IDs, sorted by deadline. Only the leader's order is accurate. Thread-safe.
-  public List<Long> list() {
+  public List<Long> leaseIds() {
     record Due(long id, long inNanos) {}
     long now = clock.nanoTime();
     return leaseStore.all().stream()
@@ -145,8 +145,8 @@ public final class Lessor implements Lane<Lessor.Event> {
       case Event.LeadershipAcquired(long newTerm, long extensionNanos, long recentTermNanos) -> {
         demote();
         term = newTerm;
-        expiry.promote(checkpoints::initialTtlSeconds, extensionNanos);
-        checkpoints.promote(recentTermNanos);
+        expiry.startTracking(checkpoints::initialTtlSeconds, extensionNanos);
+        checkpoints.onLeadershipAcquired(recentTermNanos);
       }
       case Event.LeadershipEnded _ -> demote();
       case Event.LessorWakeup _ -> {}
@@ -159,7 +159,8 @@ public final class Lessor implements Lane<Lessor.Event> {
     processLeaseChanges();
     while (!rounds.isEmpty() && rounds.element().confirmed().isDone()) {
       failureOf(rounds.element().confirmed())
-          .ifPresentOrElse(this::failRounds, () -> removeOldestRound().forEach(this::respond));
+          .ifPresentOrElse(
+              this::failConfirmationRounds, () -> removeOldestRound().forEach(this::respond));
     }
     if (!waiting.isEmpty()) {
       List<LessorRequest> inRound = waiting;
@@ -182,10 +183,10 @@ public final class Lessor implements Lane<Lessor.Event> {
   /// Fails the requests of all in-flight leadership confirmations, after the oldest has failed. The
   /// later ones must fail too, because they rely on the oldest to have cleared its lease
   /// checkpoints.
-  private void failRounds(WireError error) {
+  private void failConfirmationRounds(WireError error) {
     while (!rounds.isEmpty()) {
       List<LessorRequest> failed = removeOldestRound();
-      checkpoints.markUncleared(leasesToRenew(failed));
+      checkpoints.onClearFailed(leasesToRenew(failed));
       failed.forEach(request -> request.fail(error));
     }
   }
@@ -202,11 +203,11 @@ public final class Lessor implements Lane<Lessor.Event> {
   @Override
   public void onDeadline() {
     processLeaseChanges();
-    List<Long> expired = expiry.takeExpired();
+    List<Long> expired = expiry.takeLeasesToRevoke();
     if (!expired.isEmpty()) {
       authority.proposeRevocations(term, expired);
     }
-    checkpoints.proposeDue(term, expiry.trackedLeases());
+    checkpoints.proposeIfDue(term, expiry.trackedLeases());
   }
 
   private List<Lease> leasesToRenew(List<LessorRequest> requests) {
@@ -306,8 +307,8 @@ public final class Lessor implements Lane<Lessor.Event> {
 
   private void demote() {
     term = 0;
-    expiry.demote();
-    checkpoints.demote();
+    expiry.stopTracking();
+    checkpoints.onLeadershipLost();
     List<LessorRequest> unanswered = new ArrayList<>();
     rounds.forEach(round -> unanswered.addAll(round.requests()));
     unanswered.addAll(waiting);

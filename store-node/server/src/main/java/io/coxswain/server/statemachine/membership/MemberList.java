@@ -46,17 +46,17 @@ public record MemberList(long index, List<Member> members, Set<Long> removedIds)
     return switch (change.kind()) {
       case ADD_VOTER ->
           before.isLearner(change.memberId())
-              ? withPromoted(context, index)
-              : withAdded(context, index);
-      case ADD_LEARNER -> withAdded(context, index);
-      case REMOVE -> withRemoved(change.memberId(), index);
+              ? withLearnerPromoted(context, index)
+              : withMemberAdded(context, index);
+      case ADD_LEARNER -> withMemberAdded(context, index);
+      case REMOVE -> withMemberRemoved(change.memberId(), index);
       case UPDATE -> withPeerUrls(context, index);
     };
   }
 
   /// Returns the list with a member's published attributes. An unknown member is ignored.
   public MemberList withAttributes(long memberId, Attributes attributes) {
-    return withReplaced(
+    return withMemberUpdated(
         index,
         memberId,
         old ->
@@ -149,7 +149,7 @@ public record MemberList(long index, List<Member> members, Set<Long> removedIds)
         site);
   }
 
-  private MemberList withAdded(ConfigChangeContext context, long changeIndex) {
+  private MemberList withMemberAdded(ConfigChangeContext context, long changeIndex) {
     List<Member> next = new ArrayList<>(members);
     next.removeIf(member -> member.id() == context.memberId());
     next.add(
@@ -158,8 +158,8 @@ public record MemberList(long index, List<Member> members, Set<Long> removedIds)
     return new MemberList(changeIndex, next, removedIds);
   }
 
-  private MemberList withPromoted(ConfigChangeContext context, long changeIndex) {
-    return withReplaced(
+  private MemberList withLearnerPromoted(ConfigChangeContext context, long changeIndex) {
+    return withMemberUpdated(
         changeIndex,
         context.memberId(),
         old ->
@@ -167,7 +167,7 @@ public record MemberList(long index, List<Member> members, Set<Long> removedIds)
   }
 
   private MemberList withPeerUrls(ConfigChangeContext context, long changeIndex) {
-    return withReplaced(
+    return withMemberUpdated(
         changeIndex,
         context.memberId(),
         old ->
@@ -180,14 +180,14 @@ public record MemberList(long index, List<Member> members, Set<Long> removedIds)
                 old.site()));
   }
 
-  private MemberList withRemoved(long memberId, long changeIndex) {
+  private MemberList withMemberRemoved(long memberId, long changeIndex) {
     Set<Long> removed = new TreeSet<>(removedIds);
     removed.add(memberId);
     return new MemberList(
         changeIndex, members.stream().filter(member -> member.id() != memberId).toList(), removed);
   }
 
-  private MemberList withReplaced(
+  private MemberList withMemberUpdated(
       long changeIndex, long memberId, java.util.function.UnaryOperator<Member> change) {
     return new MemberList(
         changeIndex,
@@ -199,7 +199,7 @@ public record MemberList(long index, List<Member> members, Set<Long> removedIds)
 
   /// Returns the number of members in the same site as member `id`, including that member; 0 if
   /// `id` is unknown.
-  public long countInSiteOf(long id) {
+  public long countMembersInSameSite(long id) {
     return members().stream()
         .filter(member -> member.id() == id)
         .flatMap(self ->

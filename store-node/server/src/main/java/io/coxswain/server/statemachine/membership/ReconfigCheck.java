@@ -96,7 +96,7 @@ public final class ReconfigCheck {
     // The new member counts as unhealthy until it has joined. A single voter is exempt, or its
     // cluster could never grow.
     int voters = voters().size();
-    if (strict && voters > 1 && healthyVoters() < Quorum.sizeFor(voters + 1)) {
+    if (strict && voters > 1 && healthyVoterCount() < Quorum.sizeFor(voters + 1)) {
       return new Verdict.Denied(WireError.UNHEALTHY);
     }
     return new Verdict.Allowed(
@@ -124,7 +124,7 @@ public final class ReconfigCheck {
     if (strict && !hasStartedQuorum(voters(), 1, 1)) {
       return new Verdict.Denied(WireError.MEMBER_NOT_ENOUGH_STARTED);
     }
-    if (strict && voters > 1 && healthyVoters() < Quorum.sizeFor(voters + 1)) {
+    if (strict && voters > 1 && healthyVoterCount() < Quorum.sizeFor(voters + 1)) {
       return new Verdict.Denied(WireError.UNHEALTHY);
     }
     return new Verdict.Allowed(
@@ -149,7 +149,7 @@ public final class ReconfigCheck {
       if (strict && isLastToServeClients(member.get(), others)) {
         return new Verdict.Denied(WireError.MEMBER_NOT_ENOUGH_STARTED);
       }
-      int healthyAfter = healthyVoters() - (isHealthy(id) ? 1 : 0);
+      int healthyAfter = healthyVoterCount() - (isHealthy(id) ? 1 : 0);
       if (strict && healthyAfter < Quorum.sizeFor(others.size())) {
         return new Verdict.Denied(WireError.UNHEALTHY);
       }
@@ -201,7 +201,7 @@ public final class ReconfigCheck {
     return hasStartedQuorum(voters, joining, 0);
   }
 
-  private int healthyVoters() {
+  private int healthyVoterCount() {
     return (int) voters().stream().filter(voter -> isHealthy(voter.id())).count();
   }
 

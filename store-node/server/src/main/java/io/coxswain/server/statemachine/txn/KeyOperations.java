@@ -52,7 +52,7 @@ public final class KeyOperations {
     }
   }
 
-  public PutResponse.Builder put(WriteTxn txn, PutRequest put, TxnResponseBudget responseSpace) {
+  public PutResponse.Builder put(WriteTxn txn, PutRequest put, TxnResponseBudget responseBudget) {
     ByteString value = put.getValue();
     long lease = put.getLease();
     if (put.getIgnoreValue() || put.getIgnoreLease()) {
@@ -62,16 +62,16 @@ public final class KeyOperations {
     }
     PutResponse.Builder response = PutResponse.newBuilder();
     boolean previous =
-        put.getPrevKv() && responseSpace.tryReserve(txn, RangeQuery.ofKey(put.getKey()));
+        put.getPrevKv() && responseBudget.tryReserve(txn, RangeQuery.ofKey(put.getKey()));
     txn.put(put.getKey(), value, lease, previous).ifPresent(response::setPrevKv);
     return response;
   }
 
   public DeleteRangeResponse.Builder deleteRange(
-      WriteTxn txn, DeleteRangeRequest delete, TxnResponseBudget responseSpace) {
+      WriteTxn txn, DeleteRangeRequest delete, TxnResponseBudget responseBudget) {
     boolean previous =
         delete.getPrevKv()
-            && responseSpace.tryReserve(
+            && responseBudget.tryReserve(
                 txn, RangeQuery.ofRange(delete.getKey(), delete.getRangeEnd()));
     WriteTxn.Deleted deleted = txn.deleteRange(delete.getKey(), delete.getRangeEnd(), previous);
     return DeleteRangeResponse.newBuilder()
@@ -81,9 +81,9 @@ public final class KeyOperations {
 
   /// Reads a range. The read is skipped if no local client waits for the response, or if the
   /// response budget is exceeded.
-  RangeResponse range(WriteTxn txn, RangeRequest range, TxnResponseBudget responseSpace) {
+  RangeResponse range(WriteTxn txn, RangeRequest range, TxnResponseBudget responseBudget) {
     RangeQuery query = RangeTranslation.toQuery(range);
-    if (!responseSpace.tryReserve(txn, query)) {
+    if (!responseBudget.tryReserve(txn, query)) {
       return RangeResponse.getDefaultInstance();
     }
     KvRangeResult found = txn.range(query);

@@ -87,9 +87,9 @@ public record TxnPlan(boolean succeeded, List<Step> steps) {
 
   /// Executes the plan. The caller sets the response header, once the final revision is known.
   ///
-  /// @param responseSpace the budget for the data that is read
+  /// @param responseBudget the budget for the data that is read
   public TxnResponse.Builder execute(
-      WriteTxn txn, KeyOperations keys, TxnResponseBudget responseSpace) {
+      WriteTxn txn, KeyOperations keys, TxnResponseBudget responseBudget) {
     TxnResponse.Builder response = TxnResponse.newBuilder().setSucceeded(succeeded);
     for (Step step : steps) {
       response.addResponses(
@@ -98,9 +98,10 @@ public record TxnPlan(boolean succeeded, List<Step> steps) {
                 ResponseOp.newBuilder()
                     .setResponseTxn(
                         // As in etcd, a nested transaction has an empty header.
-                        plan.execute(txn, keys, responseSpace).setHeader(KeyOperations.headerAt(0)))
+                        plan.execute(txn, keys, responseBudget)
+                            .setHeader(KeyOperations.headerAt(0)))
                     .build();
-            case Step.Operation(RequestOp request) -> execute(txn, keys, request, responseSpace);
+            case Step.Operation(RequestOp request) -> execute(txn, keys, request, responseBudget);
           });
     }
     return response;
@@ -126,17 +127,17 @@ public record TxnPlan(boolean succeeded, List<Step> steps) {
   }
 
   private static ResponseOp execute(
-      WriteTxn txn, KeyOperations keys, RequestOp operation, TxnResponseBudget responseSpace) {
+      WriteTxn txn, KeyOperations keys, RequestOp operation, TxnResponseBudget responseBudget) {
     ResponseOp.Builder response = ResponseOp.newBuilder();
     switch (operation.getRequestCase()) {
       case REQUEST_RANGE ->
-          response.setResponseRange(keys.range(txn, operation.getRequestRange(), responseSpace));
+          response.setResponseRange(keys.range(txn, operation.getRequestRange(), responseBudget));
       case REQUEST_PUT -> {
-        var put = keys.put(txn, copyOf(operation.getRequestPut()), responseSpace);
+        var put = keys.put(txn, copyOf(operation.getRequestPut()), responseBudget);
         response.setResponsePut(put.setHeader(KeyOperations.headerAt(txn.revision())));
       }
       case REQUEST_DELETE_RANGE -> {
-        var deleted = keys.deleteRange(txn, operation.getRequestDeleteRange(), responseSpace);
+        var deleted = keys.deleteRange(txn, operation.getRequestDeleteRange(), responseBudget);
         response.setResponseDeleteRange(deleted.setHeader(KeyOperations.headerAt(txn.revision())));
       }
       case REQUEST_TXN -> throw new IllegalStateException("a nested transaction has its own plan");

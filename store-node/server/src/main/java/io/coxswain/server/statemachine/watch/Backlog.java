@@ -12,12 +12,12 @@ final class Backlog {
   /// The revision at which [CatchUp] continues its pass over the history.
   long scanRevision;
 
-  void add(long next, Watcher watcher) {
-    watchers.put(new WatcherPosition(next, watcher.number()), watcher);
+  void add(long nextRevision, Watcher watcher) {
+    watchers.put(new WatcherPosition(nextRevision, watcher.serialNumber()), watcher);
   }
 
-  void remove(long next, Watcher watcher) {
-    watchers.remove(new WatcherPosition(next, watcher.number()));
+  void remove(long nextRevision, Watcher watcher) {
+    watchers.remove(new WatcherPosition(nextRevision, watcher.serialNumber()));
   }
 
   boolean isEmpty() {

@@ -64,9 +64,9 @@ final class CatchUp {
   /// Serves one batch from the ring and one from the history, for the next user in round-robin
   /// order.
   ///
-  /// @param current the revision up to which live watchers have been served
+  /// @param currentRevision the revision up to which live watchers have been served
   /// @return whether another step should follow immediately
-  boolean step(long current) {
+  boolean runStep(long currentRevision) {
     Map.Entry<Holder, Backlog> turn = table.nextBacklog().orElse(null);
     if (turn == null) {
       return false;
@@ -76,9 +76,9 @@ final class CatchUp {
         turn.getKey(),
         Work.WATCH,
         () -> {
-          markSyncedIfCaughtUp(backlog, current);
-          catchUpFromRing(backlog, current);
-          catchUpFromHistory(backlog, current);
+          markSyncedIfCaughtUp(backlog, currentRevision);
+          catchUpFromRing(backlog, currentRevision);
+          catchUpFromHistory(backlog, currentRevision);
         });
     return !table.hasNoBacklog();
   }
@@ -88,40 +88,42 @@ final class CatchUp {
   }
 
   /// Cancels a watcher because a revision that it needs was compacted.
-  void cancelCompacted(Watcher watcher, long compacted) {
+  void cancelCompacted(Watcher watcher, long compactRevision) {
     table.remove(watcher);
     // As in etcd, the reason is empty, because the compact revision identifies the error.
     watcher.stream()
-        .send(new WatchOutlet.Notice.Cancelled(watcher.id(), ring.lastRevision(), compacted, ""));
+        .send(
+            new WatchOutlet.Notice.Cancelled(
+                watcher.id(), ring.lastRevision(), compactRevision, ""));
   }
 
   /// Marks the watchers that need only future revisions as synced.
-  private void markSyncedIfCaughtUp(Backlog backlog, long current) {
+  private void markSyncedIfCaughtUp(Backlog backlog, long currentRevision) {
     for (Watcher watcher :
-        selectWatchers(backlog.watchersFrom(current + 1), Long.MAX_VALUE, batchLimits())) {
+        selectWatchers(backlog.watchersFrom(currentRevision + 1), Long.MAX_VALUE, batchLimits())) {
       table.changeState(watcher, new WatcherState.Synced(watcher.state().next()));
     }
   }
 
   /// Serves the watchers whose next revision is still in the ring, which is the common case.
-  private void catchUpFromRing(Backlog backlog, long current) {
+  private void catchUpFromRing(Backlog backlog, long currentRevision) {
     SortedMap<Backlog.WatcherPosition, Watcher> inRing = backlog.watchersFrom(ring.firstRevision());
     if (inRing.isEmpty()) {
       return;
     }
     List<SharedRevision> batch =
         ring.read(inRing.firstKey().next(), batchLimits().bytes()).stream()
-            .filter(revision -> revision.revision() <= current)
+            .filter(revision -> revision.revision() <= currentRevision)
             .toList();
     // The batch is empty if the ring has just evicted the revision. The watchers then catch up from
     // the MVCC history.
     if (!batch.isEmpty()) {
-      deliverBatch(new RevisionBatch(batch, batch.getLast().revision()), inRing, current);
+      deliverBatch(new RevisionBatch(batch, batch.getLast().revision()), inRing, currentRevision);
     }
   }
 
-  private void catchUpFromHistory(Backlog backlog, long current) {
-    long end = Math.min(ring.firstRevision() - 1, current);
+  private void catchUpFromHistory(Backlog backlog, long currentRevision) {
+    long end = Math.min(ring.firstRevision() - 1, currentRevision);
     SortedMap<Backlog.WatcherPosition, Watcher> above = backlog.watchersFrom(backlog.scanRevision);
     if (above.isEmpty() || above.firstKey().next() > end) {
       above = backlog.watchersFrom(0);
@@ -133,18 +135,19 @@ final class CatchUp {
     try {
       Watcher first = above.firstEntry().getValue();
       if (first.unsentPart() != null) {
-        large.sendNext(first, current);
+        large.sendNextResponse(first, currentRevision);
         // Advance the scan, so that watchers at later revisions are served between fragments.
         backlog.scanRevision = from + 1;
         return;
       }
       RevisionBatch batch = readHistory(from, end);
       if (batch.through() < from) {
-        large.assignParts(from, selectWatchers(above, from, LARGE_BATCH), current);
+        large.assignChangesToWatchers(
+            from, selectWatchers(above, from, LARGE_BATCH), currentRevision);
         backlog.scanRevision = from;
       } else {
         backlog.scanRevision = batch.through() + 1;
-        deliverBatch(batch, above, current);
+        deliverBatch(batch, above, currentRevision);
       }
     } catch (KvReads.RevisionCompacted _) {
       cancelAllCompacted(backlog, reads.compactedRevision());
@@ -160,9 +163,9 @@ final class CatchUp {
     }
   }
 
-  private void cancelAllCompacted(Backlog backlog, long compacted) {
-    for (Watcher watcher : watchersBelow(backlog.watchersFrom(0), compacted)) {
-      cancelCompacted(watcher, compacted);
+  private void cancelAllCompacted(Backlog backlog, long compactRevision) {
+    for (Watcher watcher : watchersBelow(backlog.watchersFrom(0), compactRevision)) {
+      cancelCompacted(watcher, compactRevision);
     }
   }
 
@@ -220,7 +223,7 @@ final class CatchUp {
   }
 
   private void deliverBatch(
-      RevisionBatch batch, SortedMap<Backlog.WatcherPosition, Watcher> from, long current) {
+      RevisionBatch batch, SortedMap<Backlog.WatcherPosition, Watcher> from, long currentRevision) {
     List<Watcher> group = selectWatchers(from, batch.through(), batchLimits());
     WatcherGroup interests = new WatcherGroup();
     group.forEach(interests::add);
@@ -228,7 +231,7 @@ final class CatchUp {
     for (Watcher watcher : group) {
       if (delivery.flush(watcher, through)) {
         long next = Math.max(watcher.state().next(), through + 1);
-        table.advance(watcher, next, current);
+        table.advance(watcher, next, currentRevision);
       }
     }
   }
@@ -250,7 +253,7 @@ final class CatchUp {
               events[0]++;
             });
       }
-      previousBytes += revision.previousBytes();
+      previousBytes += revision.previousValueBytes();
       revision.dropPreviousValues();
       if (previousBytes >= SharedRevision.PREVIOUS_BYTES_MAX
           || events[0] >= batchLimits().events()) {

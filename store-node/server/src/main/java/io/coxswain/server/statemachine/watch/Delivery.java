@@ -21,30 +21,31 @@ final class Delivery {
   }
 
   /// Returns the total number of events sent. May be called from any thread.
-  long sentEvents() {
+  long sentEventCount() {
     return sentEvents.sum();
   }
 
   /// Sends the watcher's pending events. If its stream is not ready, drops them and blocks the
   /// watcher at their first revision, from which it catches up later.
   ///
-  /// @param through the revision for the response header; all the watcher's events up to it are
+  /// @param throughRevision the revision for the response header; all the watcher's events up to it are
   ///     pending or already sent
   /// @return false if the watcher was blocked
-  boolean flush(Watcher watcher, long through) {
-    if (!watcher.hasPending()) {
+  boolean flush(Watcher watcher, long throughRevision) {
+    if (!watcher.hasPendingEvents()) {
       return true;
     }
     if (!canSendTo(watcher)) {
       table.changeState(watcher, new WatcherState.Blocked(watcher.firstPendingRevision()));
-      watcher.dropPending();
+      watcher.dropPendingEvents();
       return false;
     }
     List<Event> events = watcher.drainPendingEvents();
     if (watcher.spec().fragment()) {
-      sendInFragments(watcher, through, events);
+      sendInFragments(watcher, throughRevision, events);
     } else {
-      watcher.stream().send(new WatchOutlet.Notice.Events(watcher.id(), through, events, false));
+      watcher.stream()
+          .send(new WatchOutlet.Notice.Events(watcher.id(), throughRevision, events, false));
     }
     sentEvents.add(events.size());
     return true;
@@ -58,15 +59,16 @@ final class Delivery {
 
   /// Sends events of a large revision. [#canSendTo] must have returned true.
   ///
-  /// @param more whether another fragment follows
-  void sendPart(Watcher watcher, long revision, List<Event> events, boolean more) {
-    watcher.stream().send(new WatchOutlet.Notice.Events(watcher.id(), revision, events, more));
+  /// @param moreFragments whether another fragment follows
+  void sendPart(Watcher watcher, long revision, List<Event> events, boolean moreFragments) {
+    watcher.stream()
+        .send(new WatchOutlet.Notice.Events(watcher.id(), revision, events, moreFragments));
     watcher.markEventsSent();
     sentEvents.add(events.size());
-    if (more) {
-      watcher.stream().reserve(watcher);
+    if (moreFragments) {
+      watcher.stream().reserveForFragments(watcher);
     } else {
-      watcher.stream().release(watcher);
+      watcher.stream().releaseReservation(watcher);
     }
   }
 

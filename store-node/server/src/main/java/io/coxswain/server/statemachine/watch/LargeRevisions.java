@@ -54,8 +54,8 @@ final class LargeRevisions {
 
   /// Finds each watcher's part of `revision`. Watchers without a matching change advance past it.
   ///
-  /// @param current the revision up to which live watchers have been served
-  void assignParts(long revision, List<Watcher> watchers, long current) {
+  /// @param currentRevision the revision up to which live watchers have been served
+  void assignChangesToWatchers(long revision, List<Watcher> watchers, long currentRevision) {
     WatcherGroup interests = new WatcherGroup();
     watchers.forEach(interests::add);
     Map<Watcher, Part> parts = new HashMap<>();
@@ -76,7 +76,7 @@ final class LargeRevisions {
     for (Watcher watcher : watchers) {
       watcher.setUnsentPart(parts.get(watcher));
       if (watcher.unsentPart() == null) {
-        table.advance(watcher, revision + 1, current);
+        table.advance(watcher, revision + 1, currentRevision);
       }
     }
   }
@@ -87,7 +87,7 @@ final class LargeRevisions {
 
   /// Sends a watcher the next response with its events of a large revision, or blocks the watcher
   /// if its stream is not ready.
-  void sendNext(Watcher watcher, long current) {
+  void sendNextResponse(Watcher watcher, long currentRevision) {
     long revision = watcher.state().next();
     if (!delivery.canSendTo(watcher)) {
       table.changeState(watcher, new WatcherState.Blocked(revision));
@@ -99,7 +99,7 @@ final class LargeRevisions {
       watcher.stream()
           .send(
               new WatchOutlet.Notice.Cancelled(
-                  watcher.id(), current, revision + 1, tooLargeMessage(revision)));
+                  watcher.id(), currentRevision, revision + 1, tooLargeMessage(revision)));
       return;
     }
     boolean whole = !watcher.spec().fragment() && !isLarge(part.bytes());
@@ -131,7 +131,7 @@ final class LargeRevisions {
     watcher.setUnsentPart(remaining);
     delivery.sendPart(watcher, revision, events, remaining != null);
     if (remaining == null) {
-      table.advance(watcher, revision + 1, current);
+      table.advance(watcher, revision + 1, currentRevision);
     }
   }
 

@@ -178,14 +178,14 @@ final class OpenStream implements WatchStream {
     }
   }
 
-  /// Reserves the stream for one watcher's fragments until [#release] is called.
-  void reserve(Watcher watcher) {
+  /// Reserves the stream for one watcher's fragments until [#releaseReservation] is called.
+  void reserveForFragments(Watcher watcher) {
     reservedFor = watcher;
   }
 
   /// Ends the watcher's reservation of the stream, if it has one, and sends the postponed
   /// responses.
-  void release(Watcher watcher) {
+  void releaseReservation(Watcher watcher) {
     if (watcher.equals(reservedFor)) {
       reservedFor = null;
       postponed.forEach(outlet::send);
@@ -226,7 +226,7 @@ final class OpenStream implements WatchStream {
     outlet.abort();
   }
 
-  long number() {
+  long serialNumber() {
     return number;
   }
 

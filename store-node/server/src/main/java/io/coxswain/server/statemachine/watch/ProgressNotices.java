@@ -31,7 +31,7 @@ final class ProgressNotices {
           Comparator.<OpenStream, OpenStream>comparing(
                   stream -> stream,
                   (one, other) -> Long.signum(one.progressDueNanos() - other.progressDueNanos()))
-              .thenComparingLong(OpenStream::number));
+              .thenComparingLong(OpenStream::serialNumber));
 
   ProgressNotices(Clock clock, long intervalNanos) {
     this.clock = clock;
@@ -44,7 +44,7 @@ final class ProgressNotices {
     }
   }
 
-  void request(OpenStream stream) {
+  void requestProgress(OpenStream stream) {
     requested.add(stream);
   }
 
@@ -55,8 +55,8 @@ final class ProgressNotices {
 
   /// Responds to the progress requests of streams that are synced and ready.
   ///
-  /// @param current the revision up to which synced watchers have been served
-  void sendRequested(long current) {
+  /// @param currentRevision the revision up to which synced watchers have been served
+  void respondToProgressRequests(long currentRevision) {
     Iterator<OpenStream> streams = requested.iterator();
     while (streams.hasNext()) {
       OpenStream stream = streams.next();
@@ -64,8 +64,8 @@ final class ProgressNotices {
         streams.remove(); // As in etcd, a stream without watchers gets no response.
       } else if (stream.isReady()
           && stream.watchers().values().stream()
-              .allMatch(watcher -> isSyncedAt(watcher, current))) {
-        stream.send(new WatchOutlet.Notice.Progress(ALL_WATCHERS, current));
+              .allMatch(watcher -> isSyncedAt(watcher, currentRevision))) {
+        stream.send(new WatchOutlet.Notice.Progress(ALL_WATCHERS, currentRevision));
         streams.remove();
       }
     }
@@ -78,7 +78,7 @@ final class ProgressNotices {
 
   /// Sends the periodic notifications that are due, to watchers that had no events in the whole
   /// interval.
-  void sendDue(long current) {
+  void sendDueNotifications(long currentRevision) {
     long now = clock.nanoTime();
     while (!scheduled.isEmpty() && scheduled.first().progressDueNanos() - now <= 0) {
       OpenStream stream = scheduled.removeFirst();
@@ -87,8 +87,8 @@ final class ProgressNotices {
           stream.watchers().values().stream().filter(one -> one.spec().progressNotify()).toList();
       for (Watcher watcher : wanting) {
         boolean idle = !watcher.getAndClearEventsSent();
-        if (idle && isSyncedAt(watcher, current) && stream.isReady()) {
-          stream.send(new WatchOutlet.Notice.Progress(watcher.id(), current));
+        if (idle && isSyncedAt(watcher, currentRevision) && stream.isReady()) {
+          stream.send(new WatchOutlet.Notice.Progress(watcher.id(), currentRevision));
         }
       }
       if (!wanting.isEmpty()) {
@@ -100,11 +100,11 @@ final class ProgressNotices {
   /// Sends each watcher of a closing stream a progress notification with the revision up to which
   /// it has all events. A watcher that has not reached its start revision is skipped, because its
   /// client would resume before that revision.
-  static void sendFinalProgress(OpenStream stream, long current) {
+  static void sendFinalProgress(OpenStream stream, long currentRevision) {
     for (Watcher watcher : stream.watchers().values()) {
       long sent = watcher.state().next() - 1;
       long through =
-          watcher.state() instanceof WatcherState.Synced ? Math.max(sent, current) : sent;
+          watcher.state() instanceof WatcherState.Synced ? Math.max(sent, currentRevision) : sent;
       if (through >= watcher.spec().startRevision()) {
         stream.send(new WatchOutlet.Notice.Progress(watcher.id(), through));
       }
@@ -112,17 +112,17 @@ final class ProgressNotices {
   }
 
   private void schedule(OpenStream stream) {
-    long spread = intervalNanos / 10 / SPREAD * (stream.number() % SPREAD);
+    long spread = intervalNanos / 10 / SPREAD * (stream.serialNumber() % SPREAD);
     stream.setProgressDueNanos(clock.nanoTime() + intervalNanos + spread);
     stream.setProgressScheduled(true);
     scheduled.add(stream);
   }
 
-  /// Whether the watcher has been sent everything up to `current`. As in etcd, a watcher gets no
+  /// Whether the watcher has been sent everything up to `currentRevision`. As in etcd, a watcher gets no
   /// progress notification below its start revision.
-  private static boolean isSyncedAt(Watcher watcher, long current) {
+  private static boolean isSyncedAt(Watcher watcher, long currentRevision) {
     return watcher.state() instanceof WatcherState.Synced(long next)
-        && next <= current + 1
-        && watcher.spec().startRevision() <= current;
+        && next <= currentRevision + 1
+        && watcher.spec().startRevision() <= currentRevision;
   }
 }

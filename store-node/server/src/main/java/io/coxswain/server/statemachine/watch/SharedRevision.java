@@ -63,13 +63,13 @@ final class SharedRevision {
     return changes.get(position).isDelete();
   }
 
-  /// Returns the cached event at a position, with `prev_kv` if `previous` is true. Only the watch
+  /// Returns the cached event at a position, with `prev_kv` if `withPrevious` is true. Only the watch
   /// lane may call it.
-  Event eventAt(int position, boolean previous) {
-    @Nullable Event[] cache = previous ? withPrevious : plain;
+  Event eventAt(int position, boolean withPrevious) {
+    @Nullable Event[] cache = withPrevious ? this.withPrevious : plain;
     Event event = cache[position];
     if (event == null) {
-      event = eventOf(changes.get(position), previous && previousBytes < PREVIOUS_BYTES_MAX);
+      event = eventOf(changes.get(position), withPrevious && previousBytes < PREVIOUS_BYTES_MAX);
       previousBytes += event.getPrevKv().getSerializedSize();
       cache[position] = event;
     }
@@ -77,9 +77,9 @@ final class SharedRevision {
   }
 
   /// Converts a change to an event. A damaged previous value is omitted, as if it were compacted.
-  private static Event eventOf(Change change, boolean previous) {
+  private static Event eventOf(Change change, boolean withPrevious) {
     try {
-      return change.toEvent(previous);
+      return change.toEvent(withPrevious);
     } catch (UncheckedIOException failure) {
       if (StateStore.Damaged.findIn(failure).isEmpty()) {
         throw failure;
@@ -89,7 +89,7 @@ final class SharedRevision {
   }
 
   /// Returns the size of the previous values in the cached events. Only the watch lane may call it.
-  long previousBytes() {
+  long previousValueBytes() {
     return previousBytes;
   }
 

@@ -167,8 +167,8 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   }
 
   /// Returns the total number of events sent. Thread-safe.
-  public long sentEvents() {
-    return delivery.sentEvents();
+  public long sentEventCount() {
+    return delivery.sentEventCount();
   }
 
   /// Counts as of the end of the last turn. Thread-safe.
@@ -181,8 +181,8 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     woken.set(false);
     boolean more = deliverToSyncedWatchers();
     more |= processStreams();
-    more |= catchUp.step(deliveredRevision);
-    progress.sendRequested(deliveredRevision);
+    more |= catchUp.runStep(deliveredRevision);
+    progress.respondToProgressRequests(deliveredRevision);
     budget.admitWaitingStreams().forEach(OpenStream::onReady);
     for (Runnable visit = visits.poll(); visit != null; visit = visits.poll()) {
       visit.run();
@@ -211,7 +211,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
       retryNanos = Long.MAX_VALUE;
       wake();
     }
-    progress.sendDue(deliveredRevision);
+    progress.sendDueNotifications(deliveredRevision);
     budget.abortStalledStreams();
     budget.admitWaitingStreams().forEach(OpenStream::onReady);
   }
@@ -261,7 +261,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
       Holder holder = watcher.stream().holder();
       if ((shared && responses.add(holder, 1) >= SHARED_RESPONSES_PER_TURN)
           || pacing.mustWait(holder, Work.WATCH)) {
-        watcher.dropPending();
+        watcher.dropPendingEvents();
         table.changeState(watcher, new WatcherState.CatchingUp(revision.revision()));
       } else {
         delivery.flush(watcher, revision.revision());
@@ -316,7 +316,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
       case WatchCommand.Create(long watchId, WatchStream.WatchSpec spec) ->
           createWatcher(stream, watchId, spec);
       case WatchCommand.Cancel(long watchId) -> cancelWatcher(stream, watchId, "");
-      case WatchCommand.Progress _ -> progress.request(stream);
+      case WatchCommand.Progress _ -> progress.requestProgress(stream);
       case WatchCommand.Finish(boolean onlyIfSynced, var closed) -> {
         if (!onlyIfSynced || stream.isSynced()) {
           ProgressNotices.sendFinalProgress(stream, deliveredRevision);

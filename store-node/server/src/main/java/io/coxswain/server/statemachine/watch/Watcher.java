@@ -43,7 +43,7 @@ final class Watcher {
     return id;
   }
 
-  long number() {
+  long serialNumber() {
     return number;
   }
 
@@ -106,7 +106,7 @@ final class Watcher {
     return first;
   }
 
-  boolean hasPending() {
+  boolean hasPendingEvents() {
     return !pending.isEmpty();
   }
 
@@ -122,7 +122,7 @@ final class Watcher {
     return taken;
   }
 
-  void dropPending() {
+  void dropPendingEvents() {
     pending = new ArrayList<>();
   }
 

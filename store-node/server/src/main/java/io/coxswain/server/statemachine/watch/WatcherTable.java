@@ -120,7 +120,7 @@ final class WatcherTable {
     users.remove(watcher.stream().holder());
     memory.release(Share.WATCHES, watcher.memoryBytes());
     watcher.stream().watchers().remove(watcher.id());
-    watcher.stream().release(watcher);
+    watcher.stream().releaseReservation(watcher);
     removeFromIndex(watcher);
   }
 
@@ -130,14 +130,16 @@ final class WatcherTable {
     addToIndex(watcher);
   }
 
-  /// Records that a watcher has been sent all events below revision `next`, and marks it as synced
+  /// Records that a watcher has been sent all events below revision `nextRevision`, and marks it as synced
   /// or catching up.
   ///
-  /// @param current the revision up to which live watchers have been served
-  void advance(Watcher watcher, long next, long current) {
+  /// @param currentRevision the revision up to which live watchers have been served
+  void advance(Watcher watcher, long nextRevision, long currentRevision) {
     changeState(
         watcher,
-        next > current ? new WatcherState.Synced(next) : new WatcherState.CatchingUp(next));
+        nextRevision > currentRevision
+            ? new WatcherState.Synced(nextRevision)
+            : new WatcherState.CatchingUp(nextRevision));
   }
 
   /// Lets the stream's blocked watchers catch up, because its outlet is ready again.
@@ -148,12 +150,12 @@ final class WatcherTable {
     }
   }
 
-  /// Makes all synced watchers catch up from `next`, because the ring does not hold that revision.
-  void markAllCatchingUp(Collection<OpenStream> streams, long next) {
+  /// Makes all synced watchers catch up from `nextRevision`, because the ring does not hold that revision.
+  void markAllCatchingUp(Collection<OpenStream> streams, long nextRevision) {
     for (OpenStream stream : streams) {
       for (Watcher watcher : stream.watchers().values()) {
         if (watcher.state() instanceof WatcherState.Synced(long from)) {
-          changeState(watcher, new WatcherState.CatchingUp(Math.max(from, next)));
+          changeState(watcher, new WatcherState.CatchingUp(Math.max(from, nextRevision)));
         }
       }
     }

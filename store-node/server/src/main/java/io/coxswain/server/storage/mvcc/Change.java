@@ -73,7 +73,7 @@ public final class Change {
   }
 
   /// Returns the memory that this change uses until it is written.
-  public long unwrittenBytes() {
+  public long memoryBytesUntilWritten() {
     return OVERHEAD_BYTES + retainedBytes();
   }
 

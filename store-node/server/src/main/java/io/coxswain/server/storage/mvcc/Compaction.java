@@ -26,7 +26,7 @@ final class Compaction {
 
   /// @param removed incremented for each deleted record
   /// @return the counters with the new sweep position
-  static Counters step(
+  static Counters runStep(
       StateStore store,
       StateStore.Batch batch,
       Counters counters,
@@ -37,7 +37,7 @@ final class Compaction {
     }
     long target = counters.compacted();
     byte[] from = new HistoryKey(counters.sweptTo(), false).encode();
-    Optional<byte[]> end = Optional.of(HistoryKey.firstOf(target + 1));
+    Optional<byte[]> end = Optional.of(HistoryKey.firstKeyOf(target + 1));
     try (StateStore.View view = store.view();
         Cursor cursor = view.scanUncached(Family.HISTORY, from, end)) {
       long keyBytes = 0;
@@ -48,9 +48,10 @@ final class Compaction {
         HistoryKey at = HistoryKey.decode(cursor.key());
         HistoryRecord record = HistoryRecord.decode(cursor.value());
         boolean dropTombstone = at.tombstone() && at.revision().main() < target;
-        if (dropTombstone || !record.previous().equals(Revision.NONE)) {
+        if (dropTombstone || !record.previousRevision().equals(Revision.NONE)) {
           byte[] key = record.keyValue().getKey().toByteArray();
-          int count = deleteRecords(batch, key, record.previous(), dropTombstone ? at : null);
+          int count =
+              deleteRecords(batch, key, record.previousRevision(), dropTombstone ? at : null);
           removed.add(count);
           keyBytes += (long) count * key.length;
         }

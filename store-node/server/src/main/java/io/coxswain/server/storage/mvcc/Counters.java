@@ -69,14 +69,14 @@ record Counters(
 
   /// Returns the counters after one more record is written.
   ///
-  /// @param stored the size of the record, including its history key
+  /// @param recordBytes the size of the record, including its history key
   /// @param superseded the size of the records that it supersedes
-  Counters plusRecord(long stored, long superseded) {
+  Counters plusRecord(long recordBytes, long superseded) {
     return new Counters(
         revision,
         compacted,
         sweptTo,
-        writtenBytes + stored,
+        writtenBytes + recordBytes,
         supersededBytes + superseded,
         compactedBytes);
   }

@@ -92,8 +92,9 @@ final class History {
   /// deleted the key and put it again, because the pointers to previous records end at a deletion.
   private Optional<KeyValue> valueAt(ByteString key, long main) {
     try (StateStore.View view = store.view()) {
-      List<KeysAt.Row> rows =
-          new KeysAt.OfIndex(view, main).nextBatch(KeyRange.of(key, ByteString.EMPTY), _ -> true);
+      List<KeysAtRevision.Row> rows =
+          new KeysAtRevision.OfIndex(view, main)
+              .nextBatch(KeyRange.of(key, ByteString.EMPTY), _ -> true);
       return rows.stream().findFirst().map(row -> read(view, row.meta().modRevision()));
     }
   }
@@ -106,8 +107,8 @@ final class History {
         Cursor cursor =
             view.scan(
                 Family.HISTORY,
-                HistoryKey.firstOf(main),
-                Optional.of(HistoryKey.firstOf(main + 1)))) {
+                HistoryKey.firstKeyOf(main),
+                Optional.of(HistoryKey.firstKeyOf(main + 1)))) {
       while (cursor.next()) {
         superseded = HistoryRecord.decode(cursor.value()).supersededBytes();
       }

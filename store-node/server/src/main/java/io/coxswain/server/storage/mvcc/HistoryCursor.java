@@ -26,8 +26,8 @@ final class HistoryCursor implements ChangeCursor {
     this.cursor =
         view.scan(
             Family.HISTORY,
-            HistoryKey.firstOf(from),
-            Optional.of(HistoryKey.firstOf(Math.max(from, to + 1))));
+            HistoryKey.firstKeyOf(from),
+            Optional.of(HistoryKey.firstKeyOf(Math.max(from, to + 1))));
   }
 
   @Override
@@ -85,7 +85,7 @@ final class HistoryCursor implements ChangeCursor {
     }
     // Copy these to locals, so that the lambda retains neither this cursor nor the record, which
     // holds a second copy of the value.
-    Revision previous = record.previous();
+    Revision previous = record.previousRevision();
     History source = history;
     return new Change(
         at.revision(),

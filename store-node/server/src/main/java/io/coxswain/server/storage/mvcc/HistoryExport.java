@@ -28,7 +28,7 @@ public final class HistoryExport {
   public Optional<ByteString> scheduledCompaction() {
     return counters.compacted() < 0
         ? Optional.empty()
-        : Optional.of(ByteString.copyFrom(HistoryKey.firstOf(counters.compacted())));
+        : Optional.of(ByteString.copyFrom(HistoryKey.firstKeyOf(counters.compacted())));
   }
 
   /// Returns [#scheduledCompaction()] if all compacted records are deleted, or else empty. Without
@@ -41,12 +41,14 @@ public final class HistoryExport {
   /// format; convert the values with [#toEtcdValue].
   public StateStore.Cursor scanRecords() {
     return view.scanUncached(
-        Family.HISTORY, HistoryKey.firstOf(0), Optional.of(HistoryKey.firstOf(revision() + 1)));
+        Family.HISTORY,
+        HistoryKey.firstKeyOf(0),
+        Optional.of(HistoryKey.firstKeyOf(revision() + 1)));
   }
 
   /// Converts a history record to the value that etcd stores.
   public static ByteString toEtcdValue(byte[] record) {
-    return HistoryRecord.decode(record).message();
+    return HistoryRecord.decode(record).serializedKeyValue();
   }
 
   /// Returns the size of [#toEtcdValue] for the cursor's current record, without copying the record.

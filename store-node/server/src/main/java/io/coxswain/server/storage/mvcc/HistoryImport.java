@@ -71,7 +71,7 @@ public final class HistoryImport {
         "revisions that were not compacted are missing; --bump-revision with --mark-compacted"
             + " restores the keys without their history");
     if (isMarker) {
-      addMarker(batch, at.revision());
+      addRevisionMarker(batch, at.revision());
     } else {
       addChange(batch, at, stored);
     }
@@ -85,7 +85,7 @@ public final class HistoryImport {
     byte[] key = stored.getKey().toByteArray();
     require(key.length > 0, "a record has no key");
     KeyMeta before = keys.get(key);
-    KeyMeta meta = metaOf(at, stored);
+    KeyMeta meta = toKeyMeta(at, stored);
     counters = HistoryRecord.write(batch, counters, key, before, meta, stored);
     if (!at.tombstone()) {
       keys.put(key, meta);
@@ -98,7 +98,7 @@ public final class HistoryImport {
     }
   }
 
-  private static KeyMeta metaOf(HistoryKey at, KeyValue stored) {
+  private static KeyMeta toKeyMeta(HistoryKey at, KeyValue stored) {
     if (at.tombstone()) {
       return KeyMeta.tombstone(at.revision(), stored.getSerializedSize());
     }
@@ -120,7 +120,7 @@ public final class HistoryImport {
   /// Adds a revision marker: the keyless record that `--bump-revision` writes. A marker supersedes
   /// the previous one like a new version of a key. It has no key index entry, so reads never return
   /// it.
-  private void addMarker(StateStore.Batch batch, Revision at) {
+  private void addRevisionMarker(StateStore.Batch batch, Revision at) {
     KeyMeta meta = new KeyMeta(at.main(), at, 1, 0, 0);
     counters =
         HistoryRecord.write(batch, counters, NO_KEY, marker, meta, KeyValue.getDefaultInstance());
@@ -146,7 +146,7 @@ public final class HistoryImport {
 
   /// Passes every live key that has a lease to the visitor, with the lease ID.
   public void visitLeasedKeys(ObjLongConsumer<ByteString> visitor) {
-    new KeysAt.OfTree(keys.current())
+    new KeysAtRevision.OfTree(keys.current())
         .visit(
             KeyRange.ALL,
             row -> {
@@ -163,7 +163,7 @@ public final class HistoryImport {
     try (StateStore.Batch batch = store.newBatch()) {
       if (bump > 0) {
         compacted = revision() + bump;
-        addMarker(batch, new Revision(compacted, 0));
+        addRevisionMarker(batch, new Revision(compacted, 0));
         compactedBytes = counters.supersededBytes();
       }
       store.write(batch);
@@ -178,7 +178,7 @@ public final class HistoryImport {
       try (StateStore.Batch batch = store.newBatch()) {
         if (!counters.isCompactionFinished()) {
           counters =
-              Compaction.step(store, batch, counters, COMPACTION_STEP_RECORDS, new LongAdder());
+              Compaction.runStep(store, batch, counters, COMPACTION_STEP_RECORDS, new LongAdder());
         }
         batch.put(Family.META, Counters.key(), counters.encode());
         store.write(batch);

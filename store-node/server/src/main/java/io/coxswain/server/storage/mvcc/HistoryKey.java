@@ -14,8 +14,8 @@ record HistoryKey(Revision revision, boolean tombstone) {
   private static final byte TOMBSTONE_MARK = 't';
 
   /// Returns the smallest key of a main revision, for use as a scan bound.
-  static byte[] firstOf(long main) {
-    return encode(main, 0, false);
+  static byte[] firstKeyOf(long mainRevision) {
+    return encode(mainRevision, 0, false);
   }
 
   byte[] encode() {

@@ -81,7 +81,7 @@ final class HistoryRecord {
 
   /// Returns the revision of the key's previous record, or [Revision#NONE] if the key did not
   /// exist. Compaction and `prev_kv` follow this pointer instead of searching.
-  Revision previous() {
+  Revision previousRevision() {
     return previous;
   }
 
@@ -106,7 +106,7 @@ final class HistoryRecord {
   }
 
   /// The stored `KeyValue` message.
-  ByteString message() {
+  ByteString serializedKeyValue() {
     return UnsafeByteOperations.unsafeWrap(encoded, messageStart, storedBytes());
   }
 

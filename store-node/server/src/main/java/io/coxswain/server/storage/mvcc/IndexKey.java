@@ -30,8 +30,8 @@ final class IndexKey {
   }
 
   /// Returns the seek target for a key's newest entry at or before a main revision.
-  static byte[] seekKeyAt(byte[] key, long main) {
-    return encode(key, new Revision(main, Integer.MAX_VALUE));
+  static byte[] seekKeyAt(byte[] key, long mainRevision) {
+    return encode(key, new Revision(mainRevision, Integer.MAX_VALUE));
   }
 
   /// Returns the lower bound of a key's entries. The key need not exist.
@@ -46,10 +46,10 @@ final class IndexKey {
 
   /// Whether an index entry belongs to a user key.
   ///
-  /// @param first the [#lowerBound] of the user key
-  static boolean belongsTo(byte[] encoded, byte[] first) {
-    return encoded.length == first.length + REVISION_BYTES
-        && Arrays.equals(encoded, 0, first.length, first, 0, first.length);
+  /// @param keyLowerBound the [#lowerBound] of the user key
+  static boolean isEntryOfKey(byte[] encoded, byte[] keyLowerBound) {
+    return encoded.length == keyLowerBound.length + REVISION_BYTES
+        && Arrays.equals(encoded, 0, keyLowerBound.length, keyLowerBound, 0, keyLowerBound.length);
   }
 
   static byte[] keyOf(byte[] encoded) {

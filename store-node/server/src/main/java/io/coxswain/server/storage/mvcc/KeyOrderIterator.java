@@ -2,7 +2,7 @@ package io.coxswain.server.storage.mvcc;
 
 import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.server.base.keys.KeyRange;
-import io.coxswain.server.storage.mvcc.KeysAt.Row;
+import io.coxswain.server.storage.mvcc.KeysAtRevision.Row;
 import io.coxswain.server.storage.mvcc.index.Revision;
 import java.util.ArrayDeque;
 import java.util.Iterator;
@@ -15,7 +15,7 @@ import java.util.function.Function;
 /// keeps no cursor open between batches.
 final class KeyOrderIterator implements Iterator<KeyValue> {
   private final RangeQuery query;
-  private final KeysAt keys;
+  private final KeysAtRevision keys;
   private final Function<Revision, KeyValue> values;
   private final Queue<byte[]> resumeKeys;
   private final ArrayDeque<Row> prefetched = new ArrayDeque<>();
@@ -23,10 +23,10 @@ final class KeyOrderIterator implements Iterator<KeyValue> {
   private long remaining;
 
   /// @param count the number of keys to return, after the query's filters and limit
-  /// @param resumeKeys see [Search#resumeKeys()]
+  /// @param resumeKeys see [RangeSearch#resumeKeys()]
   KeyOrderIterator(
       RangeQuery query,
-      KeysAt keys,
+      KeysAtRevision keys,
       long count,
       Queue<byte[]> resumeKeys,
       Function<Revision, KeyValue> values) {
@@ -52,7 +52,7 @@ final class KeyOrderIterator implements Iterator<KeyValue> {
       prefetch();
     }
     remaining--;
-    return Selection.read(prefetched.remove(), query.keysOnly(), values);
+    return RangeSelection.read(prefetched.remove(), query.keysOnly(), values);
   }
 
   private void prefetch() {
@@ -60,10 +60,10 @@ final class KeyOrderIterator implements Iterator<KeyValue> {
     if (prefetched.isEmpty()) {
       prefetched.addAll(nextBatch(remainingRange.startingAt(resumeKeys.remove())));
     }
-    remainingRange = remainingRange.after(prefetched.getLast().key());
+    remainingRange = remainingRange.startingAfter(prefetched.getLast().key());
   }
 
   private List<Row> nextBatch(KeyRange span) {
-    return keys.nextBatch(span, row -> Selection.matches(query.filters(), row.meta()));
+    return keys.nextBatch(span, row -> RangeSelection.matches(query.filters(), row.meta()));
   }
 }

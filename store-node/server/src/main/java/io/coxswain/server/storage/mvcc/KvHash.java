@@ -2,11 +2,11 @@ package io.coxswain.server.storage.mvcc;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.server.base.keys.KeyRange;
-import io.coxswain.server.base.world.Milestones;
+import io.coxswain.server.base.world.ProgressMilestones;
 import io.coxswain.server.base.world.StateStore;
 import io.coxswain.server.base.world.StateStore.Cursor;
 import io.coxswain.server.base.world.StateStore.Family;
-import io.coxswain.server.storage.mvcc.KeysAt.OfIndex;
+import io.coxswain.server.storage.mvcc.KeysAtRevision.OfIndex;
 import io.coxswain.server.storage.mvcc.index.KeyMeta;
 import io.coxswain.server.storage.mvcc.index.Revision;
 import java.io.IOException;
@@ -42,13 +42,13 @@ final class KvHash {
   }
 
   int compute() {
-    Milestones progress = Milestones.ofRecords();
+    ProgressMilestones progress = ProgressMilestones.ofRecords();
     CRC32C crc = new CRC32C();
     crc.update("key".getBytes(StandardCharsets.US_ASCII));
-    Optional<byte[]> end = Optional.of(HistoryKey.firstOf(revision + 1));
-    try (Cursor cursor = view.scanUncached(Family.HISTORY, HistoryKey.firstOf(0), end)) {
+    Optional<byte[]> end = Optional.of(HistoryKey.firstKeyOf(revision + 1));
+    try (Cursor cursor = view.scanUncached(Family.HISTORY, HistoryKey.firstKeyOf(0), end)) {
       while (cursor.next()) {
-        if (progress.advance(1)) {
+        if (progress.addWork(1)) {
           LOG.atInfo()
               .addKeyValue("revision", HistoryKey.decode(cursor.key()).revision().main())
               .addKeyValue("target-revision", revision)
@@ -84,16 +84,16 @@ final class KvHash {
         && (noLiveKeys || isCurrentAt(revision, key, at.revision()));
   }
 
-  private boolean isCurrentAt(long main, byte[] key, Revision modified) {
-    return !keysAt(main)
+  private boolean isCurrentAt(long mainRevision, byte[] key, Revision modified) {
+    return !keysAt(mainRevision)
         .visit(
             KeyRange.ofKey(ByteString.copyFrom(key)),
             row -> !row.meta().modRevision().equals(modified));
   }
 
-  private KeysAt keysAt(long main) {
-    return main == published.revision()
-        ? new KeysAt.OfTree(published.keys())
-        : new OfIndex(view, main);
+  private KeysAtRevision keysAt(long mainRevision) {
+    return mainRevision == published.revision()
+        ? new KeysAtRevision.OfTree(published.keys())
+        : new OfIndex(view, mainRevision);
   }
 }

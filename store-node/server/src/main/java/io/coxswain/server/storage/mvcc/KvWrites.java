@@ -38,7 +38,7 @@ public interface KvWrites {
   void compact(long revision);
 
   /// Bumps the revision by `count` and compacts at the new revision. Call it between transactions.
-  void skipRevisions(long count);
+  void bumpRevision(long count);
 
   /// Adds deletions of compacted records to a batch, either while idle or along with a group of
   /// entries. No reader can see these records, so members need not progress at the same pace.

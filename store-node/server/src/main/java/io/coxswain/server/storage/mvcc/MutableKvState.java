@@ -1,7 +1,7 @@
 package io.coxswain.server.storage.mvcc;
 
 import io.coxswain.api.mvcc.KeyValue;
-import io.coxswain.server.base.world.Milestones;
+import io.coxswain.server.base.world.ProgressMilestones;
 import io.coxswain.server.base.world.StateStore;
 import io.coxswain.server.base.world.StateStore.Family;
 import io.coxswain.server.storage.mvcc.index.IndexBytes;
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class MutableKvState {
   private static final Logger LOG = LoggerFactory.getLogger(MutableKvState.class);
 
-  private Milestones compactionProgress = Milestones.ofRecords();
+  private ProgressMilestones compactionProgress = ProgressMilestones.ofRecords();
   private boolean compactionHitCorruption;
   private final StateStore store;
   private final History history;
@@ -124,16 +124,18 @@ final class MutableKvState {
   ///
   /// @param revision 0 or less for the current revision
   /// @param currentRevision the revision of the open transaction, including its own changes
-  <T> T read(long revision, long currentRevision, BiFunction<RangeReader, KeysAt, T> reading) {
+  <T> T read(
+      long revision, long currentRevision, BiFunction<RangeReader, KeysAtRevision, T> reading) {
     long readRevision = revision <= 0 ? currentRevision : revision;
     if (readRevision == currentRevision) {
-      return reading.apply(ranges, new KeysAt.OfTree(keys.current()));
+      return reading.apply(ranges, new KeysAtRevision.OfTree(keys.current()));
     }
     if (readRevision >= writtenTo) {
-      return reading.apply(ranges, new KeysAt.OfTree(pending.rewind(keys.current(), readRevision)));
+      return reading.apply(
+          ranges, new KeysAtRevision.OfTree(pending.rewind(keys.current(), readRevision)));
     }
     try (StateStore.View view = store.view()) {
-      return reading.apply(ranges, new KeysAt.OfIndex(view, readRevision));
+      return reading.apply(ranges, new KeysAtRevision.OfIndex(view, readRevision));
     }
   }
 
@@ -154,7 +156,7 @@ final class MutableKvState {
     tenants.compact(revision);
   }
 
-  void skipRevisions(long count) {
+  void bumpRevision(long count) {
     counters = counters.withRevision(counters.revision() + count);
     compact(counters.revision());
   }
@@ -178,7 +180,7 @@ final class MutableKvState {
     // them.
     if (counters.compacted() == published.compacted() && isCompactionPending()) {
       try {
-        counters = Compaction.step(store, batch, counters, recordsMax, stats.compactedKeys());
+        counters = Compaction.runStep(store, batch, counters, recordsMax, stats.compactedKeys());
       } catch (UncheckedIOException failure) {
         if (StateStore.Damaged.findIn(failure).isEmpty()) {
           throw failure;
@@ -187,8 +189,8 @@ final class MutableKvState {
         compactionHitCorruption = true;
       }
       if (!isCompactionPending()) {
-        compactionProgress = Milestones.ofRecords();
-      } else if (compactionProgress.advance(recordsMax)) {
+        compactionProgress = ProgressMilestones.ofRecords();
+      } else if (compactionProgress.addWork(recordsMax)) {
         LOG.atInfo()
             .addKeyValue("revision", counters.sweptTo().main())
             .addKeyValue("target-revision", counters.compacted())

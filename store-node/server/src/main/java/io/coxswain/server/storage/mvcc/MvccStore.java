@@ -3,7 +3,7 @@ package io.coxswain.server.storage.mvcc;
 import com.google.protobuf.ByteString;
 import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.server.base.keys.KeyRange;
-import io.coxswain.server.base.world.Milestones;
+import io.coxswain.server.base.world.ProgressMilestones;
 import io.coxswain.server.base.world.StateStore;
 import io.coxswain.server.base.world.StateStore.Cursor;
 import io.coxswain.server.base.world.StateStore.Family;
@@ -98,18 +98,18 @@ public final class MvccStore implements KvReads, KvWrites {
   private static KeyTreeBuilder loadKeyIndex(StateStore store, IndexBytes index)
       throws IOException {
     KeyTreeBuilder builder = new KeyTreeBuilder();
-    Milestones progress = Milestones.ofRecords();
+    ProgressMilestones progress = ProgressMilestones.ofRecords();
     byte[] first = {};
     try (StateStore.View view = store.view();
         Cursor cursor = view.scanUncached(Family.KEY_INDEX, new byte[0], Optional.empty())) {
       while (cursor.next()) {
-        if (progress.advance(1)) {
+        if (progress.addWork(1)) {
           LOG.atInfo()
               .addKeyValue("records", progress.workDone())
               .log("still loading the key index");
         }
         byte[] entry = cursor.key();
-        if (first.length > 0 && IndexKey.belongsTo(entry, first)) {
+        if (first.length > 0 && IndexKey.isEntryOfKey(entry, first)) {
           continue; // an older revision of the same key
         }
         byte[] key = IndexKey.keyOf(entry);
@@ -126,8 +126,9 @@ public final class MvccStore implements KvReads, KvWrites {
 
   @Override
   public boolean visitSizes(@Nullable ByteString afterKey, SizeVisitor visitor) {
-    KeyRange span = afterKey == null ? KeyRange.ALL : KeyRange.ALL.after(afterKey.toByteArray());
-    return new KeysAt.OfTree(published.keys())
+    KeyRange span =
+        afterKey == null ? KeyRange.ALL : KeyRange.ALL.startingAfter(afterKey.toByteArray());
+    return new KeysAtRevision.OfTree(published.keys())
         .visit(
             span, row -> visitor.visit(ByteString.copyFrom(row.key()), row.meta().storedBytes()));
   }
@@ -163,7 +164,7 @@ public final class MvccStore implements KvReads, KvWrites {
   }
 
   /// Returns [#logicalBytes()] as of the last publish, which is reported as `dbSize`. Thread-safe.
-  public long publishedBytes() {
+  public long publishedLogicalBytes() {
     return published.logicalBytes();
   }
 
@@ -200,7 +201,8 @@ public final class MvccStore implements KvReads, KvWrites {
   private RangeScan scan(
       RangeQuery query, long heldBytesMax, PublishedKvState now, StateStore.View view) {
     boolean current = query.revision() <= 0 || query.revision() == now.revision();
-    KeysAt keys = current ? new KeysAt.OfTree(now.keys()) : historicalKeys(view, query, now);
+    KeysAtRevision keys =
+        current ? new KeysAtRevision.OfTree(now.keys()) : historicalKeys(view, query, now);
     return new RangeReader(revision -> history.read(view, revision), pages)
         .scan(query, keys, now.revision(), heldBytesMax, view);
   }
@@ -223,7 +225,7 @@ public final class MvccStore implements KvReads, KvWrites {
   /// A read operation on the keys of one revision.
   private interface Reading<T> {
     /// @param now the store's current revision
-    T read(RangeReader reader, KeysAt keys, long now);
+    T read(RangeReader reader, KeysAtRevision keys, long now);
   }
 
   private <T> T read(RangeQuery query, Reading<T> reading) {
@@ -232,7 +234,7 @@ public final class MvccStore implements KvReads, KvWrites {
       requireReadable(query.revision(), now);
       try {
         return query.revision() <= 0 || query.revision() == now.revision()
-            ? reading.read(currentReader, new KeysAt.OfTree(now.keys()), now.revision())
+            ? reading.read(currentReader, new KeysAtRevision.OfTree(now.keys()), now.revision())
             : readHistorical(query, now, reading);
       } catch (CompactedDuringRead e) {
         // A history record is missing. If a compaction passed this state's revision during the
@@ -255,13 +257,16 @@ public final class MvccStore implements KvReads, KvWrites {
     }
   }
 
-  private KeysAt historicalKeys(StateStore.View view, RangeQuery query, PublishedKvState now) {
+  private KeysAtRevision historicalKeys(
+      StateStore.View view, RangeQuery query, PublishedKvState now) {
     KeyRange span = KeyRange.of(query.key(), query.rangeEnd());
     KeyTree then =
         recent.isCheaperThanIndex(span, query.revision(), now)
             ? recent.treeAt(view, query.revision(), now)
             : null;
-    return then == null ? new KeysAt.OfIndex(view, query.revision()) : new KeysAt.OfTree(then);
+    return then == null
+        ? new KeysAtRevision.OfIndex(view, query.revision())
+        : new KeysAtRevision.OfTree(then);
   }
 
   /// Starts a scan of the whole state store.
@@ -352,8 +357,8 @@ public final class MvccStore implements KvReads, KvWrites {
   }
 
   @Override
-  public void skipRevisions(long count) {
-    working.skipRevisions(count);
+  public void bumpRevision(long count) {
+    working.bumpRevision(count);
   }
 
   @Override

@@ -28,9 +28,9 @@ final class RangeReader {
   /// @param revision the store's current revision, for the header
   /// @throws KvReads.ReadCostExceeded if the cost exceeds `max`. This is detected before any value is
   ///     read, unless the query sorts by value
-  KvRangeResult read(RangeQuery query, KeysAt keys, long revision, ReadCost max) {
-    Selection selection = new Selection(query, max.bytes(), values);
-    Search search = newSearch(query, keys, selection, cachedCountsFor(query, revision));
+  KvRangeResult read(RangeQuery query, KeysAtRevision keys, long revision, ReadCost max) {
+    RangeSelection selection = new RangeSelection(query, max.bytes(), values);
+    RangeSearch search = newSearch(query, keys, selection, cachedCountsFor(query, revision));
     if (!search.step(max.nanos())) {
       throw new KvReads.ReadCostExceeded();
     }
@@ -42,24 +42,31 @@ final class RangeReader {
   /// @param heldBytesMax the memory limit for sorting
   /// @param view the source of the values; closed together with the scan
   RangeScan scan(
-      RangeQuery query, KeysAt keys, long revision, long heldBytesMax, StateStore.View view) {
-    Selection selection = Selection.forStreaming(query, heldBytesMax, values);
-    Search search = newSearch(query, keys, selection, cachedCountsFor(query, revision));
+      RangeQuery query,
+      KeysAtRevision keys,
+      long revision,
+      long heldBytesMax,
+      StateStore.View view) {
+    RangeSelection selection = RangeSelection.forStreaming(query, heldBytesMax, values);
+    RangeSearch search = newSearch(query, keys, selection, cachedCountsFor(query, revision));
     return new RangeScan(
         () ->
             search.step(ReadCost.STEP_NANOS)
                 ? new RangeScan.Found(
                     new RangeScan.Summary(
-                        revision, search.count(), selection.hasMore(), selection.messageBytes()),
+                        revision,
+                        search.count(),
+                        selection.hasMore(),
+                        selection.serializedKvsBytes()),
                     selection.iterator(keys, search.resumeKeys()))
                 : null,
         view::close);
   }
 
   /// Computes the cost of a query without building its result.
-  ReadCost estimateCost(RangeQuery query, KeysAt keys, ReadCost max) {
-    Selection selection = new Selection(query, max.bytes(), values);
-    Search search = newSearch(query, keys, selection, KnownCounts.NONE);
+  ReadCost estimateCost(RangeQuery query, KeysAtRevision keys, ReadCost max) {
+    RangeSelection selection = new RangeSelection(query, max.bytes(), values);
+    RangeSearch search = newSearch(query, keys, selection, KnownCounts.NONE);
     if (!search.step(max.nanos())) {
       throw new KvReads.ReadCostExceeded();
     }
@@ -70,24 +77,24 @@ final class RangeReader {
     return pages == null ? KnownCounts.NONE : pages.forQuery(query, revision);
   }
 
-  private static Search newSearch(
-      RangeQuery query, KeysAt keys, Selection selection, KnownCounts counts) {
-    return new Search(query, keys, query.countOnly() ? null : selection, counts);
+  private static RangeSearch newSearch(
+      RangeQuery query, KeysAtRevision keys, RangeSelection selection, KnownCounts counts) {
+    return new RangeSearch(query, keys, query.countOnly() ? null : selection, counts);
   }
 
   /// Passes every key of the range to the visitor, with its value unless the query is keys-only.
   ///
   /// @return false if the visitor stopped the scan
-  boolean visit(RangeQuery query, KeysAt keys, Predicate<KeyValue> visitor) {
+  boolean visit(RangeQuery query, KeysAtRevision keys, Predicate<KeyValue> visitor) {
     return keys.visit(
         KeyRange.of(query.key(), query.rangeEnd()),
-        row -> visitor.test(Selection.read(row, query.keysOnly(), values)));
+        row -> visitor.test(RangeSelection.read(row, query.keysOnly(), values)));
   }
 
   /// Estimates the time of a complete [#visit].
   ///
   /// @return the estimate, or any number above `nanosMax` if the estimate exceeds it
-  long estimateVisitNanos(RangeQuery query, KeysAt keys, long nanosMax) {
+  long estimateVisitNanos(RangeQuery query, KeysAtRevision keys, long nanosMax) {
     KeyRange span = KeyRange.of(query.key(), query.rangeEnd());
     if (query.keysOnly() && keys.hasFastCount()) {
       return keys.count(span) * keys.nanosPerKey();

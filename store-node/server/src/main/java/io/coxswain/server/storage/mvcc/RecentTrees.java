@@ -92,8 +92,8 @@ final class RecentTrees {
     KeyTreeEditor editor = new KeyTreeEditor(now.keys());
     Set<ByteString> seen = new HashSet<>();
     long nanos = 0;
-    byte[] from = HistoryKey.firstOf(revision + 1);
-    Optional<byte[]> end = Optional.of(HistoryKey.firstOf(now.revision() + 1));
+    byte[] from = HistoryKey.firstKeyOf(revision + 1);
+    Optional<byte[]> end = Optional.of(HistoryKey.firstKeyOf(now.revision() + 1));
     try (Cursor cursor = view.scan(Family.HISTORY, from, end)) {
       while (cursor.next()) {
         HistoryRecord record = HistoryRecord.decode(cursor.value());
@@ -106,7 +106,7 @@ final class RecentTrees {
         // Undo only the first change of each key after `revision`. That change points back to the
         // record that was current at `revision`.
         if (seen.add(key)) {
-          nanos += revertKey(editor, view, key.toByteArray(), record.previous());
+          nanos += revertKey(editor, view, key.toByteArray(), record.previousRevision());
         }
         if (nanos > NANOS_MAX) {
           return null;

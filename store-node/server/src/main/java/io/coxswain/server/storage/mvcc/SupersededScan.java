@@ -37,7 +37,7 @@ final class SupersededScan {
     long cost = 0;
     // Each record holds the running total of superseded bytes. The scan includes revision `after`,
     // unless it is compacted, to read the starting total.
-    byte[] from = HistoryKey.firstOf(Math.max(after, counters.compacted() + 1));
+    byte[] from = HistoryKey.firstKeyOf(Math.max(after, counters.compacted() + 1));
     try (StateStore.View view = store.view();
         StateStore.Cursor cursor = view.scanUncached(Family.HISTORY, from, Optional.empty())) {
       while (cursor.next()) {

@@ -49,8 +49,9 @@ final class TenantAccount {
       StoredTenant stored, StateStore.View view, KeyTree tree, long compacted) {
     TenantAccount account = new TenantAccount(stored);
     account.countKeys(tree);
-    account.total = TenantRecords.totalAt(view, account.name(), Long.MAX_VALUE);
-    account.compactedTotal = TenantRecords.totalAt(view, account.name(), Math.max(0, compacted));
+    account.total = TenantRecords.supersededTotalAt(view, account.name(), Long.MAX_VALUE);
+    account.compactedTotal =
+        TenantRecords.supersededTotalAt(view, account.name(), Math.max(0, compacted));
     return account;
   }
 
@@ -87,7 +88,7 @@ final class TenantAccount {
   /// Replaces the tenant's definition.
   ///
   /// @param changed must have the same name and cover the same keys
-  void redefine(Tenant changed) {
+  void updateDefinition(Tenant changed) {
     tenant = changed;
   }
 
@@ -141,7 +142,9 @@ final class TenantAccount {
   void compact(StateStore.View view, long revision) {
     Map.Entry<Long, Long> recent = unwritten.floorEntry(revision);
     long totalThen =
-        recent != null ? recent.getValue() : TenantRecords.totalAt(view, name(), revision);
+        recent != null
+            ? recent.getValue()
+            : TenantRecords.supersededTotalAt(view, name(), revision);
     if (totalThen != compactedTotal) {
       compactedTotal = totalThen;
       obsoleteUpTo = revision;
@@ -156,7 +159,8 @@ final class TenantAccount {
       unwritten.put(obsoleteUpTo, compactedTotal);
       obsoleteUpTo = 0;
     }
-    unwritten.forEach((revision, bytes) -> TenantRecords.putTotal(batch, name(), revision, bytes));
+    unwritten.forEach(
+        (revision, bytes) -> TenantRecords.putSupersededTotal(batch, name(), revision, bytes));
     unwritten.clear();
   }
 

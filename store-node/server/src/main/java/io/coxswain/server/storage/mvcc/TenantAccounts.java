@@ -88,7 +88,7 @@ public final class TenantAccounts {
 
   /// Returns the tenants' space usage, including unpublished changes. The result is valid until the
   /// next change.
-  public TenantSpace space() {
+  public TenantSpace spaceUsage() {
     return new TenantSpace(tenants, tenant -> accountOf(tenant).usage(), keys.current());
   }
 
@@ -99,7 +99,7 @@ public final class TenantAccounts {
   public void put(StateStore.Batch batch, Tenant tenant) {
     TenantAccount account = accounts.get(tenant.getName());
     if (account != null && Tenants.rangesOf(account.tenant()).equals(Tenants.rangesOf(tenant))) {
-      account.redefine(tenant);
+      account.updateDefinition(tenant);
       TenantRecords.put(batch, account.toStoredTenant());
       setAccounts(accounts.values().stream());
       return;

@@ -33,7 +33,7 @@ public final class TenantRecords {
     KeyRange all = KeyRange.ofPrefix(ByteString.copyFromUtf8(DEFINITION));
     List<StoredTenant> tenants = new ArrayList<>();
     try (StateStore.Cursor cursor =
-        view.scan(Family.META, all.fromBytes(), Optional.ofNullable(all.toBytes()))) {
+        view.scan(Family.META, all.startKeyBytes(), Optional.ofNullable(all.endKeyBytes()))) {
       while (cursor.next()) {
         tenants.add(StoredTenant.parseFrom(cursor.value()));
       }
@@ -51,7 +51,7 @@ public final class TenantRecords {
     deleteTotalsUpTo(batch, name, Long.MAX_VALUE);
   }
 
-  static void putTotal(StateStore.Batch batch, String name, long revision, long total) {
+  static void putSupersededTotal(StateStore.Batch batch, String name, long revision, long total) {
     batch.put(
         Family.META,
         totalKey(name, revision),
@@ -59,15 +59,15 @@ public final class TenantRecords {
   }
 
   static void deleteTotalsUpTo(StateStore.Batch batch, String name, long revision) {
-    batch.deleteRange(Family.META, totalKey(name, revision), endOfTotals(name));
+    batch.deleteRange(Family.META, totalKey(name, revision), totalKeysUpperBound(name));
   }
 
   /// Returns a tenant's running total of superseded bytes at a revision; 0 if none is stored.
   ///
   /// @param revision must not be negative
-  static long totalAt(StateStore.View view, String name, long revision) {
+  static long supersededTotalAt(StateStore.View view, String name, long revision) {
     try (StateStore.Cursor cursor =
-        view.scan(Family.META, totalKey(name, revision), Optional.of(endOfTotals(name)))) {
+        view.scan(Family.META, totalKey(name, revision), Optional.of(totalKeysUpperBound(name)))) {
       return cursor.next() ? ByteBuffer.wrap(cursor.value()).getLong() : 0;
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the usage of tenant " + name, e);
@@ -83,7 +83,7 @@ public final class TenantRecords {
     return ByteBuffer.allocate(head.length + Long.BYTES).put(head).putLong(~revision).array();
   }
 
-  private static byte[] endOfTotals(String name) {
+  private static byte[] totalKeysUpperBound(String name) {
     return (TOTAL + name + '\1').getBytes(US_ASCII);
   }
 }

@@ -129,26 +129,28 @@ final class Txn implements WriteTxn {
     List<KeyValue> previous = new ArrayList<>();
     long deleted = 0;
     KeyRange remaining = KeyRange.of(key, rangeEnd);
-    for (List<KeysAt.Row> rows = nextKeys(remaining); !rows.isEmpty(); rows = nextKeys(remaining)) {
-      for (KeysAt.Row row : rows) {
+    for (List<KeysAtRevision.Row> rows = nextKeys(remaining);
+        !rows.isEmpty();
+        rows = nextKeys(remaining)) {
+      for (KeysAtRevision.Row row : rows) {
         writeChunkIfFull();
         Optional<KeyValue> old = wantPrevious ? valueOf(row.meta()) : Optional.empty();
         old.ifPresent(previous::add);
         delete(row, old);
       }
       deleted += rows.size();
-      remaining = remaining.after(rows.getLast().key());
+      remaining = remaining.startingAfter(rows.getLast().key());
     }
     return new Deleted(deleted, previous);
   }
 
-  private List<KeysAt.Row> nextKeys(KeyRange remaining) {
+  private List<KeysAtRevision.Row> nextKeys(KeyRange remaining) {
     return remaining.isEmpty()
         ? List.of()
-        : new KeysAt.OfTree(working.keys().current()).nextBatch(remaining, _ -> true);
+        : new KeysAtRevision.OfTree(working.keys().current()).nextBatch(remaining, _ -> true);
   }
 
-  private void delete(KeysAt.Row row, Optional<KeyValue> previous) {
+  private void delete(KeysAtRevision.Row row, Optional<KeyValue> previous) {
     Revision revision = nextRevision();
     ByteString key = UnsafeByteOperations.unsafeWrap(row.key());
     KeyValue stored = KeyValue.newBuilder().setKey(key).build();
@@ -174,7 +176,7 @@ final class Txn implements WriteTxn {
   private void add(Change change) {
     changes.add(change);
     if (chunkWriter != null) {
-      chunkWriter.accountFor(change);
+      chunkWriter.addToChunkSize(change);
     }
   }
 

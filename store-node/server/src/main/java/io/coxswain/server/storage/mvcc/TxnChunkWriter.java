@@ -9,7 +9,7 @@ import java.util.List;
 /// them, so that their transactions can be applied again from the beginning.
 public interface TxnChunkWriter {
   /// Adds a change's memory to the size of the current chunk.
-  void accountFor(Change change);
+  void addToChunkSize(Change change);
 
   /// Whether a chunk must be written before the next change.
   boolean isFull();

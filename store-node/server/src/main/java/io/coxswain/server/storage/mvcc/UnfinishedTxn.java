@@ -22,7 +22,8 @@ final class UnfinishedTxn {
   static void rollBack(StateStore store, long revision, LeaseRepair leases) throws IOException {
     try (StateStore.View view = store.view();
         Cursor cursor =
-            view.scanUncached(Family.HISTORY, HistoryKey.firstOf(revision + 1), Optional.empty())) {
+            view.scanUncached(
+                Family.HISTORY, HistoryKey.firstKeyOf(revision + 1), Optional.empty())) {
       for (boolean more = cursor.next(); more; ) {
         try (Batch batch = store.newBatch()) {
           for (long bytes = 0; more && bytes < KvWrites.CHUNK_BYTES; more = cursor.next()) {
@@ -46,7 +47,7 @@ final class UnfinishedTxn {
     batch.delete(Family.HISTORY, cursor.key());
     batch.delete(
         Family.KEY_INDEX, IndexKey.encode(key, HistoryKey.decode(cursor.key()).revision()));
-    Revision previous = record.previous();
+    Revision previous = record.previousRevision();
     if (!previous.equals(Revision.NONE) && previous.main() <= revision) {
       byte[] meta = view.get(Family.KEY_INDEX, IndexKey.encode(key, previous));
       if (meta == null) {

@@ -46,9 +46,9 @@ final class UnpublishedChanges {
   }
 
   /// Returns the superseded-bytes counter after a revision; empty if it has no pending change.
-  OptionalLong supersededBytesAt(long main) {
+  OptionalLong supersededBytesAt(long mainRevision) {
     for (Entry entry : entries.reversed()) {
-      if (entry.revision.main() == main) {
+      if (entry.revision.main() == mainRevision) {
         return OptionalLong.of(entry.supersededBytes);
       }
     }

@@ -64,12 +64,12 @@ final class RocksStateStore implements StateStore {
     this.autoCompactions = autoCompactions;
   }
 
-  static RocksStateStore open(Path root, Path directory, Tuning tuning) throws IOException {
+  static RocksStateStore open(Path root, Path directory, RocksOptions tuning) throws IOException {
     return OpenFailures.retryOnCorruption(
         "open the state in " + directory, directory, () -> openOnce(root, directory, tuning));
   }
 
-  private static RocksStateStore openOnce(Path root, Path directory, Tuning tuning)
+  private static RocksStateStore openOnce(Path root, Path directory, RocksOptions tuning)
       throws RocksDBException {
     List<AutoCloseable> owned = new ArrayList<>();
     List<ColumnFamilyDescriptor> descriptors = familyDescriptors(tuning, owned);
@@ -92,7 +92,7 @@ final class RocksStateStore implements StateStore {
   }
 
   /// Reads every block of every file and compares checksums.
-  static void verify(Path directory, Tuning tuning) throws IOException {
+  static void verify(Path directory, RocksOptions tuning) throws IOException {
     var _ =
         OpenFailures.retryOnCorruption(
             "verify the checksums in " + directory,
@@ -103,7 +103,7 @@ final class RocksStateStore implements StateStore {
             });
   }
 
-  private static void verifyOnce(Path directory, Tuning tuning) throws RocksDBException {
+  private static void verifyOnce(Path directory, RocksOptions tuning) throws RocksDBException {
     List<AutoCloseable> owned = new ArrayList<>();
     List<ColumnFamilyDescriptor> descriptors = familyDescriptors(tuning, owned);
     DBOptions database = tuning.databaseOptions();
@@ -121,7 +121,7 @@ final class RocksStateStore implements StateStore {
   }
 
   private static List<ColumnFamilyDescriptor> familyDescriptors(
-      Tuning tuning, List<AutoCloseable> owned) {
+      RocksOptions tuning, List<AutoCloseable> owned) {
     List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
     ColumnFamilyOptions unused = tuning.familyOptions(Family.META);
     owned.add(unused);
@@ -345,7 +345,7 @@ final class RocksStateStore implements StateStore {
   /// has found corruption, RocksDB fails every write with that status.
   private IOException classifyWriteFailure(String operation, RocksDBException failure) {
     if (OpenFailures.isCorruption(failure)) {
-      checkFiles();
+      verifyFileChecksums();
       Damaged found = damage;
       if (found != null) {
         return new Damaged(String.valueOf(found.getMessage()), failure);
@@ -355,7 +355,7 @@ final class RocksStateStore implements StateStore {
   }
 
   /// Verifies the checksums of all files, to confirm corruption that another operation reported.
-  void checkFiles() {
+  void verifyFileChecksums() {
     users.acquire();
     try {
       if (damage == null) {

@@ -89,7 +89,7 @@ public final class RocksStateStores implements StateStore.Opener, AutoCloseable 
     try {
       verify(directory);
     } catch (StateStore.Damaged damage) {
-      Optional.ofNullable(newest).ifPresent(RocksStateStore::checkFiles);
+      Optional.ofNullable(newest).ifPresent(RocksStateStore::verifyFileChecksums);
       throw damage;
     }
   }
@@ -104,8 +104,8 @@ public final class RocksStateStores implements StateStore.Opener, AutoCloseable 
     return cache.getUsage();
   }
 
-  private Tuning newTuning(boolean autoCompactions) {
-    return new Tuning(cache, memtables, files, budget, autoCompactions);
+  private RocksOptions newTuning(boolean autoCompactions) {
+    return new RocksOptions(cache, memtables, files, budget, autoCompactions);
   }
 
   /// Whether the disk has enough free space to open the store with compactions enabled. Most disks

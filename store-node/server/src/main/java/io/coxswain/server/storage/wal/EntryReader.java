@@ -55,7 +55,7 @@ final class EntryReader implements Closeable {
       throw LogDamage.atOffset(path, location.offset(), "its checksum does not match");
     }
     try {
-      return LogContents.entryOf(data);
+      return LogContents.decodeEntry(data);
     } catch (InvalidProtocolBufferException | LogContents.Contradiction unreadable) {
       throw LogDamage.atOffset(path, location.offset(), "it does not contain an entry", unreadable);
     }

@@ -86,7 +86,7 @@ final class LogContents {
         case CRC -> {}
         case METADATA -> replayIdentity(LogIdentity.decode(data));
         case STATE -> replayHardState(io.coxswain.api.raftpb.HardState.parseFrom(data));
-        case ENTRY -> replayEntry(entryOf(data), location);
+        case ENTRY -> replayEntry(decodeEntry(data), location);
         case SNAPSHOT -> replaySnapshot(Snapshot.parseFrom(data));
       }
     } catch (InvalidProtocolBufferException malformed) {
@@ -158,7 +158,7 @@ final class LogContents {
   }
 
   /// Decodes the data of an entry record.
-  static Entry entryOf(byte[] data) throws Contradiction, InvalidProtocolBufferException {
+  static Entry decodeEntry(byte[] data) throws Contradiction, InvalidProtocolBufferException {
     io.coxswain.api.raftpb.Entry raw = io.coxswain.api.raftpb.Entry.parseFrom(data);
     // The type field is optional. Protobuf stores an unknown type among the unknown fields.
     boolean known = raw.getUnknownFields().asMap().isEmpty();

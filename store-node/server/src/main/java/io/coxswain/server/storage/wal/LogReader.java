@@ -61,7 +61,7 @@ final class LogReader {
         if (segment.equals(segments.getLast())) {
           tornTail = checkTail(path, input, offset);
         } else {
-          requireEnd(path, input, offset);
+          requireEndOfSegment(path, input, offset);
         }
       }
     }
@@ -112,7 +112,8 @@ final class LogReader {
     return offset;
   }
 
-  private void requireEnd(String path, SegmentInput input, long offset) throws IOException {
+  private void requireEndOfSegment(String path, SegmentInput input, long offset)
+      throws IOException {
     switch (input.readFrame(offset)) {
       case FrameStep.Nothing _ -> {}
       case FrameStep.Broken(String reason) -> throw LogDamage.atOffset(path, offset, reason);

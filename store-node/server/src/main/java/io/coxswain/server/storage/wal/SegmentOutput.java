@@ -157,7 +157,7 @@ final class SegmentOutput {
             + CodedOutputStream.computeUInt32SizeNoTag(checksum)
             + (hasData ? 1 + CodedOutputStream.computeUInt32SizeNoTag(dataBytes) + dataBytes : 0);
     int padding = -recordBytes & 7;
-    ensureRemaining(HEADER_BYTES_MAX);
+    ensureBufferSpace(HEADER_BYTES_MAX);
     buffer.putLong(padding == 0 ? recordBytes : recordBytes | (long) (0x80 | padding) << 56);
     buffer.put(varintTag(1)).put((byte) type.number());
     buffer.put(varintTag(2));
@@ -168,7 +168,7 @@ final class SegmentOutput {
       buffer.put(scratch, 0, headBytes);
       putAll(tail);
     }
-    ensureRemaining(FRAME_BYTES);
+    ensureBufferSpace(FRAME_BYTES);
     for (int i = 0; i < padding; i++) {
       buffer.put((byte) 0);
     }
@@ -177,14 +177,14 @@ final class SegmentOutput {
   private void putAll(byte[] bytes) throws IOException {
     int from = 0;
     while (from < bytes.length) {
-      ensureRemaining(1);
+      ensureBufferSpace(1);
       int chunk = Math.min(buffer.remaining(), bytes.length - from);
       buffer.put(bytes, from, chunk);
       from += chunk;
     }
   }
 
-  private void ensureRemaining(int bytes) throws IOException {
+  private void ensureBufferSpace(int bytes) throws IOException {
     if (buffer.remaining() < bytes) {
       flush();
     }

@@ -88,7 +88,7 @@ final class TornBatch {
         break;
       }
       if (input.readFrame(at) instanceof FrameStep.Framed(LogRecord record)) {
-        long later = endOfBatchInChain(record);
+        long later = findBatchEndByCrcChain(record);
         if (later >= 0) {
           return later;
         }
@@ -98,7 +98,7 @@ final class TornBatch {
     return -1;
   }
 
-  private long endOfBatchInChain(LogRecord start) throws IOException {
+  private long findBatchEndByCrcChain(LogRecord start) throws IOException {
     LogRecord last = start;
     while (input.readFrame(last.end()) instanceof FrameStep.Framed(LogRecord next)
         && continuesCrc(last.crc(), next)) {

@@ -142,7 +142,7 @@ public final class WriteAheadLog implements Closeable {
     Disk.File tail = disk.open(directory + "/" + segments.getLast().fileName());
     WriteAheadLog log =
         new WriteAheadLog(new Place(disk, directory, segmentBytes), segments, tail, end);
-    log.runOrFault("Securing", () -> log.syncRecovered(end));
+    log.runOrThrowWriteFault("Securing", () -> log.syncRecovered(end));
     return new Opened(log, end.recovered());
   }
 
@@ -169,7 +169,7 @@ public final class WriteAheadLog implements Closeable {
           entry.index(),
           new EntryLocations.RecordLocation(
               segments.getLast().sequence(), output.offset(), output.crc()));
-      runOrFault("Appending to", () -> output.writeEntry(entry));
+      runOrThrowWriteFault("Appending to", () -> output.writeEntry(entry));
       lastIndex = entry.index();
       unsynced = true;
     }
@@ -189,7 +189,8 @@ public final class WriteAheadLog implements Closeable {
     if (snapshot.index() < snapshotIndex) {
       return;
     }
-    runOrFault("Appending to", () -> output.writeRecord(RecordType.SNAPSHOT, snapshot.encode()));
+    runOrThrowWriteFault(
+        "Appending to", () -> output.writeRecord(RecordType.SNAPSHOT, snapshot.encode()));
     lastIndex = Math.max(lastIndex, snapshot.index());
     snapshotSequence = segments.getLast().sequence();
     snapshotIndex = snapshot.index();
@@ -203,7 +204,7 @@ public final class WriteAheadLog implements Closeable {
     if (!unsynced) {
       return 0;
     }
-    runOrFault(
+    runOrThrowWriteFault(
         "Syncing",
         () -> {
           if (!hardState.equals(HardState.INITIAL)) {
@@ -214,7 +215,7 @@ public final class WriteAheadLog implements Closeable {
     unsynced = false;
     long bytes = output.offset() - batchStart;
     if (output.offset() >= segmentBytes) {
-      runOrFault("Starting a new segment of", this::cutSegment);
+      runOrThrowWriteFault("Starting a new segment of", this::cutSegment);
     }
     batchStart = output.offset();
     return bytes;
@@ -225,7 +226,7 @@ public final class WriteAheadLog implements Closeable {
   /// `index`.
   public void release(long index) {
     entryLocations.dropThrough(index);
-    runOrFault("Releasing segments of", () -> releaseThrough(index));
+    runOrThrowWriteFault("Releasing segments of", () -> releaseThrough(index));
   }
 
   /// Returns the index up to which entries may be released, at most that of the last snapshot. For
@@ -267,7 +268,7 @@ public final class WriteAheadLog implements Closeable {
   }
 
   /// Length of the last segment with everything appended so far.
-  public long tailBytes() {
+  public long lastSegmentBytes() {
     return output.offset();
   }
 
@@ -312,7 +313,7 @@ public final class WriteAheadLog implements Closeable {
     return slash < 0 ? "" : directory.substring(0, slash);
   }
 
-  private void runOrFault(String action, Step step) {
+  private void runOrThrowWriteFault(String action, Step step) {
     try {
       step.run();
     } catch (IOException failure) {

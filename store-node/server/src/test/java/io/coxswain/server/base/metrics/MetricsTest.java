@@ -112,7 +112,7 @@ class MetricsTest {
 
   @Test
   void theProcessTellsOfItself() throws IOException {
-    metrics.bindProcess();
+    metrics.registerProcessMetrics();
     assertThat(text())
         .contains(
             "process_start_time_seconds ",

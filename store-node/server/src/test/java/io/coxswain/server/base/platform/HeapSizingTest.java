@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class HeapSizingTest {
   private static List<String> freePercent() {
     return Stream.of("MinHeapFreeRatio", "MaxHeapFreeRatio")
-        .map(option -> Jvm.options().getVMOption(option).getValue())
+        .map(option -> Jvm.diagnosticBean().getVMOption(option).getValue())
         .toList();
   }
 

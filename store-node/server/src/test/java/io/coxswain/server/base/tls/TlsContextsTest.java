@@ -201,7 +201,7 @@ class TlsContextsTest {
     authority.issue(directory.resolve("two"), "secp384r1", "first,O=demo,CN=second");
     var certificate =
         new PemFiles(new SystemFiles())
-            .certificates(directory.resolve("two.crt").toString())
+            .readCertificates(directory.resolve("two.crt").toString())
             .getFirst();
     assertThat(CommonName.of(certificate)).contains("second");
   }

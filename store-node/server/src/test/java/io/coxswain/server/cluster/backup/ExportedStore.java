@@ -115,7 +115,7 @@ public final class ExportedStore {
   public Client ask(int window) {
     Client client = new Client();
     client.window = window;
-    lane.snapshot(client);
+    lane.sendSnapshot(client);
     crank.untilIdle();
     return client;
   }

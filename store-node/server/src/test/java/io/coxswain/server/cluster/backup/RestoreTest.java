@@ -121,7 +121,7 @@ class RestoreTest {
   @Test
   void lockedUsersLoseTheirRolesAndRootItsPassword() throws IOException {
     source.apply(batch -> {
-      StoredAuth.restoreEnabled(batch);
+      StoredAuth.markAuthEnabled(batch);
       for (String name : List.of("ann", "root")) {
         new StoredAuth()
             .restore(
@@ -315,7 +315,7 @@ class RestoreTest {
             .plan(_ -> {
               throw new AssertionError("it knows its cluster");
             })
-            .open()
+            .openWal()
             .recovered()
             .snapshot()
             .index();

@@ -75,11 +75,11 @@ class BootstrapTest {
   void aMemberWithDataStartsWhateverItsListSays(@TempDir Path directory) throws Exception {
     FileDisk disk = new FileDisk(directory);
     Bootstrap.Plan first = birth(disk, "--initial-cluster=default=http://a:1").plan(UNASKED);
-    first.open().log().close();
+    first.openWal().log().close();
 
     Bootstrap.Plan again = birth(disk, "--initial-cluster=abc").plan(UNASKED);
     assertThat(again.identity()).isEqualTo(first.identity());
-    again.open().log().close();
+    again.openWal().log().close();
     disk.delete("member");
     assertThatThrownBy(() -> birth(disk, "--initial-cluster=abc").plan(UNASKED))
         .hasMessage("--initial-cluster has \"abc\", which is not name=url.");

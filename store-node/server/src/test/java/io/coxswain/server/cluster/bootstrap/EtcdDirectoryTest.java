@@ -40,7 +40,7 @@ class EtcdDirectoryTest {
       EtcdDirectory directory = new EtcdDirectory(data, walDir);
       directory.resumeSwap();
       if (directory.lastSegment().isPresent()) {
-        var _ = directory.replace(this);
+        var _ = directory.convertAndReplace(this);
       }
     }
 

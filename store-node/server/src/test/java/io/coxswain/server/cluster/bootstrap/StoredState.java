@@ -9,8 +9,8 @@ import io.coxswain.server.sim.ModelStateStore;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedDisk;
 import io.coxswain.server.statemachine.apply.AppliedMetadata;
-import io.coxswain.server.statemachine.apply.Callers;
 import io.coxswain.server.statemachine.apply.ReplicatedState;
+import io.coxswain.server.statemachine.apply.WaitingClients;
 import io.coxswain.server.statemachine.apply.WorkObserver;
 import io.coxswain.server.statemachine.lease.LeaseStore;
 import io.coxswain.server.statemachine.watch.AppliedRevision;
@@ -42,7 +42,7 @@ final class StoredState {
                 new LeaseStore(() -> {}, MemoryPlan.DEFAULT),
                 nobody,
                 WorkObserver.NONE,
-                Callers.ALL),
+                WaitingClients.ALL),
             timing,
             MemoryPlan.DEFAULT)) {
       state.apply(

@@ -74,7 +74,7 @@ class WalDirectoryTest {
   }
 
   private Disk pair(Disk ofData, Disk ofLog) throws IOException {
-    return WalDirectory.pair(ofData, ofLog, "/fast", random);
+    return WalDirectory.pairWithDataDir(ofData, ofLog, "/fast", random);
   }
 
   private void refused(Disk ofData, Disk ofLog, String why) {

@@ -33,12 +33,12 @@ class WalOwnerTest {
     }
 
     void start() throws IOException {
-      new WalOwner(both).check();
+      new WalOwner(both).requireOwnWal();
       new WalOwner(both).writeOwnerFiles(random);
     }
 
     void assertRefuses(Disk otherWal) {
-      assertThatThrownBy(new WalOwner(new SplitDisk(data, otherWal))::check)
+      assertThatThrownBy(new WalOwner(new SplitDisk(data, otherWal))::requireOwnWal)
           .hasMessageEndingWith("[WAL_DIR_MISMATCH]");
     }
   }

@@ -133,11 +133,11 @@ class CallsInFlightTest {
     inFlight.add(List.of(request(3, 5)), 5);
     wanted.remove(1L);
 
-    assertThat(inFlight.removeLostBefore(4)).isEmpty();
-    assertThat(inFlight.removeLostBefore(5))
+    assertThat(inFlight.removeLostBeforeTerm(4)).isEmpty();
+    assertThat(inFlight.removeLostBeforeTerm(5))
         .singleElement()
         .satisfies(lost -> assertThat(lost.requestId()).isEqualTo(2));
-    assertThat(inFlight.removeLostBefore(5)).as("it is told once").isEmpty();
+    assertThat(inFlight.removeLostBeforeTerm(5)).as("it is told once").isEmpty();
     assertThat(inFlight.removeAll())
         .singleElement()
         .satisfies(lost -> assertThat(lost.requestId()).isEqualTo(3));

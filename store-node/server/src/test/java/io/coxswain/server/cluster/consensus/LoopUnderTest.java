@@ -99,7 +99,7 @@ final class LoopUnderTest {
     }
 
     @Override
-    public void onLogMemory(long bytes) {}
+    public void onLogMemoryUsage(long bytes) {}
 
     @Override
     public void readLog(Ready.LogRead read) {
@@ -112,7 +112,7 @@ final class LoopUnderTest {
     }
 
     @Override
-    public void readPeers() {
+    public void readPeerSockets() {
       if (readers) {
         unread.forEach(LoopUnderTest.this::hear);
         unread.clear();

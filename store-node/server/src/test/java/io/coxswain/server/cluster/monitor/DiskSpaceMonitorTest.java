@@ -66,7 +66,7 @@ class DiskSpaceMonitorTest {
   @Test
   void whileThereIsRoomNothingIsAskedAndAPartIsHeldBack() throws Exception {
     look();
-    assertThat(watch.isLow()).isFalse();
+    assertThat(watch.isSpaceLow()).isFalse();
     assertThat(asked).isEmpty();
     assertThat(whole.content("member/reserve")).hasSize((int) RESERVE);
   }
@@ -75,17 +75,17 @@ class DiskSpaceMonitorTest {
   void aDiskThatIsNearlyFullRaisesTheAlarmAndRoomLowersIt() {
     free(MARGIN - 1);
     look();
-    assertThat(watch.isLow()).isTrue();
+    assertThat(watch.isSpaceLow()).isTrue();
     assertThat(alarms).containsExactly(ALARM);
 
     free(2 * MARGIN - 1);
     look();
-    assertThat(watch.isLow()).as("no alarm that comes and goes with every entry").isTrue();
+    assertThat(watch.isSpaceLow()).as("no alarm that comes and goes with every entry").isTrue();
     assertThat(asked).containsExactly(AlarmAction.ACTIVATE);
 
     free(2 * MARGIN);
     look();
-    assertThat(watch.isLow()).isFalse();
+    assertThat(watch.isSpaceLow()).isFalse();
     assertThat(alarms).isEmpty();
     look();
     assertThat(asked).containsExactly(AlarmAction.ACTIVATE, AlarmAction.DEACTIVATE);
@@ -141,10 +141,10 @@ class DiskSpaceMonitorTest {
     free(MARGIN + 500);
     unflushed = 500;
     look();
-    assertThat(watch.isLow()).isFalse();
+    assertThat(watch.isSpaceLow()).isFalse();
     unflushed = 501;
     look();
-    assertThat(watch.isLow()).isTrue();
+    assertThat(watch.isSpaceLow()).isTrue();
   }
 
   @Test
@@ -157,7 +157,7 @@ class DiskSpaceMonitorTest {
     look();
     look();
     assertThat(flushes).as("not at every look").isEqualTo(1);
-    assertThat(watch.isLow()).isFalse();
+    assertThat(watch.isSpaceLow()).isFalse();
     clock.advanceSeconds(2);
     look();
     assertThat(flushes).isEqualTo(2);
@@ -411,7 +411,7 @@ class DiskSpaceMonitorTest {
     }
   }
 
-  private final class Files implements SpaceReclaim.Files {
+  private final class Files implements SpaceReclaimer.Files {
     @Override
     public long unflushedBytes() {
       return unflushed;

@@ -18,8 +18,8 @@ class AddressBookTest {
   @Test
   void callersOfANewerListAreBelievedUntilTheOwnOneIsAsNew() {
     book.update(5, Map.of(SELF, List.of(NEW), 2L, List.of(OLD)));
-    assertThat(book.learnFrom(caller(2, 6, "http://new:2380"))).isTrue();
-    assertThat(book.learnFrom(caller(3, 6, "http://new:2380"))).isTrue();
+    assertThat(book.learnCallerUrls(caller(2, 6, "http://new:2380"))).isTrue();
+    assertThat(book.learnCallerUrls(caller(3, 6, "http://new:2380"))).isTrue();
     assertThat(book.peerAddresses()).isEqualTo(Map.of(2L, List.of(NEW), 3L, List.of(NEW)));
     book.update(6, Map.of(2L, List.of(NEW)));
     assertThat(book.peerAddresses()).isEqualTo(Map.of(2L, List.of(NEW)));
@@ -28,23 +28,23 @@ class AddressBookTest {
   @Test
   void whatIsKnownIsNoNews() {
     book.update(5, Map.of(2L, List.of(OLD)));
-    assertThat(book.learnFrom(caller(2, 5, "http://new:2380"))).as("as old").isFalse();
-    assertThat(book.learnFrom(caller(2, 6, "http://old:2380"))).as("the same").isFalse();
-    assertThat(book.learnFrom(caller(3, 6, "http://new:2380"))).isTrue();
-    assertThat(book.learnFrom(caller(3, 7, "http://new:2380"))).as("again").isFalse();
+    assertThat(book.learnCallerUrls(caller(2, 5, "http://new:2380"))).as("as old").isFalse();
+    assertThat(book.learnCallerUrls(caller(2, 6, "http://old:2380"))).as("the same").isFalse();
+    assertThat(book.learnCallerUrls(caller(3, 6, "http://new:2380"))).isTrue();
+    assertThat(book.learnCallerUrls(caller(3, 7, "http://new:2380"))).as("again").isFalse();
   }
 
   @Test
   void nonsenseIsNotTakenIn() {
-    assertThat(book.learnFrom(caller(2, 6))).isFalse();
-    assertThat(book.learnFrom(caller(2, 6, "no url at all"))).isFalse();
+    assertThat(book.learnCallerUrls(caller(2, 6))).isFalse();
+    assertThat(book.learnCallerUrls(caller(2, 6, "no url at all"))).isFalse();
     assertThat(book.peerAddresses()).isEmpty();
   }
 
   @Test
   void whoCallsItselfByEverNewIdsTakesBoundedRoom() {
     for (int id = 2; id < 1000; id++) {
-      book.learnFrom(caller(id, 6, "http://new:2380"));
+      book.learnCallerUrls(caller(id, 6, "http://new:2380"));
     }
     assertThat(book.peerAddresses()).hasSizeLessThan(50);
   }

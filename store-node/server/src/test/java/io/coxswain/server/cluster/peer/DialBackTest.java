@@ -285,6 +285,6 @@ class DialBackTest {
     "unix://etcd:2380, false"
   })
   void onlyANameIsReplaced(URI url, boolean replaced) {
-    assertThat(Dialer.needsLookup(url)).isEqualTo(replaced);
+    assertThat(Dialer.needsDnsLookup(url)).isEqualTo(replaced);
   }
 }

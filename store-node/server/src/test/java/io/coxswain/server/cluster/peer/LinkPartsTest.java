@@ -104,7 +104,7 @@ class LinkPartsTest {
       meter.recordRetransmissions(now, settling ? 1 : 0);
     }
     assertThat(meter.linkStats().telemetry().getDelays().getCount()).isZero();
-    assertThat(meter.linkStats().loss()).isZero();
+    assertThat(meter.linkStats().packetLossRate()).isZero();
 
     meter.recordEcho(now, 601_000_000, false);
     meter.recordEcho(now, 1_000_000, false);

@@ -9,7 +9,7 @@ class LossCounterTest {
   private final LossCounter counter = new LossCounter(0);
 
   private long inspect(long nowNanos, long retransmitted, long duplicates) {
-    return counter.confirmLosses(kernel(retransmitted, duplicates), nowNanos);
+    return counter.countNewLosses(kernel(retransmitted, duplicates), nowNanos);
   }
 
   private static TcpInfo kernel(long retransmitted, long duplicates) {

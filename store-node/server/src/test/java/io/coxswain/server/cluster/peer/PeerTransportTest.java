@@ -80,10 +80,10 @@ class PeerTransportTest {
     PeerUnderTest two = member(2, 22);
     one.connectTo(two);
     two.connectTo(one);
-    two.transport.setSettling(true);
+    two.transport.setStartingOrCatchingUp(true);
     assertThat(one.awaitFigures(2, link -> link.telemetry().getPeerSettling()).connected())
         .isFalse();
-    two.transport.setSettling(false);
+    two.transport.setStartingOrCatchingUp(false);
     one.awaitFigures(2, link -> !link.telemetry().getPeerSettling());
   }
 
@@ -164,7 +164,7 @@ class PeerTransportTest {
     assertThat(figures.bootId()).isEqualTo(22);
     assertThat(figures.rttMeanNanos()).isBetween(1_000L, 10_000_000_000L);
     assertThat(figures.rttP50Nanos()).isBetween(1_000L, figures.rttP99Nanos());
-    assertThat(figures.loss()).isZero();
+    assertThat(figures.packetLossRate()).isZero();
     assertThat(figures.telemetry().getTcpRtoMillis()).as("the kernel's").isBetween(200.0, 5000.0);
     assertThat(figures.reconnects()).isZero();
     assertThat(one.witness.roundTrips).hasValueGreaterThanOrEqualTo(5);

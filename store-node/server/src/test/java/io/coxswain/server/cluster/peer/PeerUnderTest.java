@@ -220,7 +220,7 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<ForwardReply> onForward(ForwardRequest request) {
+  public CompletableFuture<ForwardReply> onForwardedRequest(ForwardRequest request) {
     return CompletableFuture.completedFuture(
         ForwardReply.newBuilder().setError("term " + request.getTerm()).build());
   }

@@ -11,26 +11,26 @@ class RateLimiterTest {
   @Test
   void eachPieceWaitsUntilTheOneBeforeCouldHavePassed() {
     RateLimiter pace = new RateLimiter(1000, START);
-    assertThat(pace.isDue(START)).isTrue();
+    assertThat(pace.maySend(START)).isTrue();
     pace.recordSent(500, START);
-    assertThat(pace.dueAtNanos()).isEqualTo(START + SECOND / 2);
-    assertThat(pace.isDue(START + SECOND / 2 - 1)).isFalse();
-    assertThat(pace.isDue(START + SECOND / 2)).isTrue();
+    assertThat(pace.nextSendNanos()).isEqualTo(START + SECOND / 2);
+    assertThat(pace.maySend(START + SECOND / 2 - 1)).isFalse();
+    assertThat(pace.maySend(START + SECOND / 2)).isTrue();
   }
 
   @Test
   void aLateTimerIsMadeUpForAndALongPauseIsNot() {
     RateLimiter pace = new RateLimiter(1000, START);
     pace.recordSent(1000, START + 10_000_000);
-    assertThat(pace.dueAtNanos()).isEqualTo(START + SECOND);
+    assertThat(pace.nextSendNanos()).isEqualTo(START + SECOND);
     pace.recordSent(1000, START + 60 * SECOND);
-    assertThat(pace.dueAtNanos()).isEqualTo(START + 61 * SECOND - 20_000_000);
+    assertThat(pace.nextSendNanos()).isEqualTo(START + 61 * SECOND - 20_000_000);
   }
 
   @Test
   void withoutARateEverythingIsDue() {
     RateLimiter pace = new RateLimiter(0, START);
     pace.recordSent(Integer.MAX_VALUE, START);
-    assertThat(pace.isDue(START)).isTrue();
+    assertThat(pace.maySend(START)).isTrue();
   }
 }

@@ -12,8 +12,8 @@ import io.coxswain.server.node.SetOnce;
 import io.coxswain.server.sim.ModelStateStore;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedDisk;
-import io.coxswain.server.statemachine.apply.Callers;
 import io.coxswain.server.statemachine.apply.ReplicatedState;
+import io.coxswain.server.statemachine.apply.WaitingClients;
 import io.coxswain.server.statemachine.apply.WorkObserver;
 import io.coxswain.server.statemachine.lease.LeaseStore;
 import io.coxswain.server.statemachine.watch.AppliedRevision;
@@ -96,7 +96,10 @@ class AppliedStateTest {
         stores,
         "before",
         new ReplicatedState.StateMachineDependencies(
-            new LeaseStore(() -> {}, MemoryPlan.DEFAULT), watchers, WorkObserver.NONE, Callers.ALL),
+            new LeaseStore(() -> {}, MemoryPlan.DEFAULT),
+            watchers,
+            WorkObserver.NONE,
+            WaitingClients.ALL),
         TIMING,
         MemoryPlan.DEFAULT);
   }

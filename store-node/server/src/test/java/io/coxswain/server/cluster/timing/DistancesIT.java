@@ -30,7 +30,8 @@ class DistancesIT {
   private static final List<String> NAMES = List.of("a", "b", "c");
 
   private final Random random = new Random(17);
-  private final List<Distance> links = Stream.generate(Distance::new).limit(6).toList();
+  private final List<LinkRttEstimator> links =
+      Stream.generate(LinkRttEstimator::new).limit(6).toList();
 
   @ParameterizedTest
   @ValueSource(doubles = {20, 43, 115, 350})

@@ -125,7 +125,7 @@ class MetersTest {
 
   @Test
   void aGapThatGrowsIsOnePeak() {
-    ContactMeter meter = new ContactMeter(clock, new StallLog((_, _) -> 0));
+    QuorumContactMeter meter = new QuorumContactMeter(clock, new StallLog((_, _) -> 0));
     for (long gap : new long[] {10, 60, 110, 12, 70, 5, 200}) {
       meter.observe(gap * MILLI);
     }

@@ -41,7 +41,7 @@ class RunQueueMeterTest {
       wake(990, 490);
     }
     assertThat(meter.cpuWaitShare()).isCloseTo(0.74, within(0.02));
-    assertThat(meter.stoppedShare()).isCloseTo(0.25, within(0.02));
+    assertThat(meter.frozenTimeShare()).isCloseTo(0.25, within(0.02));
   }
 
   @Test
@@ -50,7 +50,7 @@ class RunQueueMeterTest {
       wake(0, 0);
     }
     wake(5064, 1358);
-    assertThat(meter.stoppedShare()).isBetween(0.02, 0.05);
+    assertThat(meter.frozenTimeShare()).isBetween(0.02, 0.05);
   }
 
   @Test
@@ -59,7 +59,7 @@ class RunQueueMeterTest {
     for (int i = 0; i < 40; i++) {
       wake(990, 490);
     }
-    assertThat(meter.stoppedShare()).isZero();
+    assertThat(meter.frozenTimeShare()).isZero();
   }
 
   @Test

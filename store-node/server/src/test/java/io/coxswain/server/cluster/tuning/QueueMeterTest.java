@@ -23,7 +23,7 @@ class QueueMeterTest {
       var _ = scheduler.submit(() -> new Flow("client", 1), 1 << 30);
     }
     clock.advanceNanos(Duration.ofSeconds(1).toNanos());
-    return meter.read(hasLeader, 0, 0, false, clock.nanoTime());
+    return meter.readTelemetry(hasLeader, 0, 0, false, clock.nanoTime());
   }
 
   @Test

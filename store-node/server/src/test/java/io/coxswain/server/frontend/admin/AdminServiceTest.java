@@ -340,7 +340,7 @@ class AdminServiceTest {
   private final class FakeTimings implements Timings {
     @Override
     public CompletableFuture<Void> setPolicy(TimingPolicy policy) {
-      var _ = Assessor.bounds(policy);
+      var _ = Assessor.timeoutBounds(policy);
       return CompletableFuture.allOf();
     }
 

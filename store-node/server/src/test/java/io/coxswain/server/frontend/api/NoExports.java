@@ -8,12 +8,12 @@ import io.coxswain.server.statemachine.contract.Exports;
 /// The exports of a member without a state: each is refused, as by one that is busy with others.
 final class NoExports implements Exports {
   @Override
-  public void snapshot(Receiver<SnapshotResponse> receiver) {
+  public void sendSnapshot(Receiver<SnapshotResponse> receiver) {
     receiver.end(WireError.TOO_MANY_REQUESTS.status());
   }
 
   @Override
-  public void hash(Receiver<HashResponse> receiver) {
+  public void sendHash(Receiver<HashResponse> receiver) {
     receiver.end(WireError.TOO_MANY_REQUESTS.status());
   }
 

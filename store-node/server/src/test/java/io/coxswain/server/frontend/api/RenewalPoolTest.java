@@ -16,7 +16,7 @@ class RenewalPoolTest {
 
   private int borrowAll(String user) {
     int count = 0;
-    while (pool.tryBorrow(Holder.user(user), user, count + 1)) {
+    while (pool.tryBorrowSlot(Holder.user(user), user, count + 1)) {
       count++;
     }
     return count;

@@ -29,10 +29,10 @@ class MemoryPlanTest {
     MemoryPlan plan = MemoryPlan.forLimit(limit);
 
     assertThat(plan).isEqualTo(MemoryPlan.of(limit * MIB, heap * MIB, direct * MIB));
-    assertThat(plan.rocksBytes()).isEqualTo(rocks * MIB);
+    assertThat(plan.rocksDbBytes()).isEqualTo(rocks * MIB);
     long heapWithTables = plan.heapBytes() * 11 / 10;
-    assertThat(heapWithTables + plan.directBytes() + plan.rocksBytes() + JVM_MIB * MIB)
-        .isLessThanOrEqualTo(plan.limitBytes() - plan.reserveBytes() + MIB);
+    assertThat(heapWithTables + plan.directBytes() + plan.rocksDbBytes() + JVM_MIB * MIB)
+        .isLessThanOrEqualTo(plan.limitBytes() - plan.headroomBytes() + MIB);
   }
 
   @Test

@@ -46,10 +46,10 @@ class TenantsTest {
     Tenant events = tenant("events", "a/events/").build();
     Tenants tenants = Tenants.of(List.of(ann, events));
 
-    assertThat(tenants.ofRequest("ann", bytes("a/events/1"))).contains(events);
-    assertThat(tenants.ofRequest("ann", bytes("elsewhere"))).contains(ann);
-    assertThat(tenants.ofRequest("ann", ByteString.EMPTY)).contains(ann);
-    assertThat(tenants.ofRequest("bob", bytes("a/1"))).isEmpty();
+    assertThat(tenants.findForRequest("ann", bytes("a/events/1"))).contains(events);
+    assertThat(tenants.findForRequest("ann", bytes("elsewhere"))).contains(ann);
+    assertThat(tenants.findForRequest("ann", ByteString.EMPTY)).contains(ann);
+    assertThat(tenants.findForRequest("bob", bytes("a/1"))).isEmpty();
   }
 
   /// Of the bytes 0xFF, 0 and 1.

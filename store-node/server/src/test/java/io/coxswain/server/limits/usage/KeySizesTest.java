@@ -27,7 +27,7 @@ class KeySizesTest {
     "flat, 2, ''"
   })
   void aPrefixEndsBehindASlash(String key, int depth, String prefix) {
-    assertThat(new Prefixes(depth).of(copyFromUtf8(key)).toStringUtf8()).isEqualTo(prefix);
+    assertThat(new Prefixes(depth).prefixOf(copyFromUtf8(key)).toStringUtf8()).isEqualTo(prefix);
   }
 
   /// The keys of a prefix are not neighbours: those of longer prefixes lie between them.
@@ -46,7 +46,7 @@ class KeySizesTest {
     Map<ByteString, Long> all = new HashMap<>();
     keys.forEach((key, size) -> {
       sizes.add(copyFromUtf8(key), size);
-      all.merge(prefixes.of(copyFromUtf8(key)), (long) size, Long::sum);
+      all.merge(prefixes.prefixOf(copyFromUtf8(key)), (long) size, Long::sum);
     });
 
     MeasureKeysResponse found = sizes.finish();

@@ -26,7 +26,7 @@ final class HotArrayCopies {
 
   private static void keepRangeEnd() {
     KeyRange range = KeyRange.ofPrefix(ByteString.copyFromUtf8("tenant/"));
-    kept = range.fromBytes();
+    kept = range.startKeyBytes();
     kept = range.to().orElseThrow().toByteArray();
   }
 }

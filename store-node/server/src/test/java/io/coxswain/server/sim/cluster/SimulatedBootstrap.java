@@ -135,7 +135,7 @@ final class SimulatedBootstrap {
             begun.memory);
     Meters measured = Meters.of(begun.clock, path -> cluster.kernels().read(host.name(), path));
     long self = begun.identity.memberId();
-    WriteAheadLog.Opened log = begun.plan.open();
+    WriteAheadLog.Opened log = begun.plan.openWal();
     if (host.supportedLevel() == FeatureLevel.LOWEST) {
       new AtomicFile(begun.disk, DataLayout.MEMBER, DataLayout.FORMAT_FILE).delete();
     }
@@ -183,7 +183,7 @@ final class SimulatedBootstrap {
       return;
     }
     String segment = host.disk().filesBelow(DataLayout.WAL).getLast();
-    int end = Math.toIntExact(log.tailBytes());
+    int end = Math.toIntExact(log.lastSegmentBytes());
     host.disk()
         .firstNonZero(segment, end)
         .ifPresent(at -> {
@@ -209,7 +209,8 @@ final class SimulatedBootstrap {
 
   private boolean isAdmitted(Bootstrap.Plan plan) throws IOException {
     return plan.repliesNeeded() == 0
-        || (isAnswered(plan, plan.checkRequest()) && isAnswered(plan, plan.registrationRequest()));
+        || (isAnswered(plan, plan.memberRecordRequest())
+            && isAnswered(plan, plan.registrationRequest()));
   }
 
   private boolean isAnswered(Bootstrap.Plan plan, RecallRequest request) {

@@ -3,8 +3,8 @@ package io.coxswain.server.sim.cluster;
 import io.coxswain.server.cluster.peer.LinkFigures;
 import io.coxswain.server.cluster.peer.LinkMeter;
 import io.coxswain.server.cluster.peer.LinkObserver;
+import io.coxswain.server.cluster.peer.PeerActivityRecorder;
 import io.coxswain.server.cluster.peer.PeerIdentity;
-import io.coxswain.server.cluster.peer.Reception;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedNetwork;
 import java.net.URI;
@@ -32,7 +32,7 @@ final class SimulatedConnections {
   private final TreeMap<Long, Connection> standing = new TreeMap<>();
   private final TreeMap<Long, Long> boots = new TreeMap<>();
   private final TreeMap<Long, LinkMeter> meters = new TreeMap<>();
-  private final TreeMap<Long, Reception> receptions = new TreeMap<>();
+  private final TreeMap<Long, PeerActivityRecorder> receptions = new TreeMap<>();
   private @Nullable SimulatedLife life;
   private boolean settling = true;
 
@@ -128,8 +128,8 @@ final class SimulatedConnections {
     return addresses.keySet();
   }
 
-  Reception reception(long id) {
-    return receptions.computeIfAbsent(id, _ -> new Reception());
+  PeerActivityRecorder reception(long id) {
+    return receptions.computeIfAbsent(id, _ -> new PeerActivityRecorder());
   }
 
   boolean isSettling() {
@@ -138,7 +138,7 @@ final class SimulatedConnections {
 
   void settling(boolean now) {
     settling = now;
-    meters.values().forEach(meter -> meter.setSettling(now));
+    meters.values().forEach(meter -> meter.setStartingOrCatchingUp(now));
   }
 
   private LinkMeter meter(long id) {

@@ -5,7 +5,7 @@ import io.coxswain.server.base.disk.ReservedDisk;
 import io.coxswain.server.cluster.bootstrap.Bootstrap;
 import io.coxswain.server.cluster.consensus.ConsensusView;
 import io.coxswain.server.cluster.peer.PeerIdentity;
-import io.coxswain.server.cluster.peer.ProgressMemory;
+import io.coxswain.server.cluster.peer.PeerProgressTracker;
 import io.coxswain.server.limits.memory.Ledger;
 import io.coxswain.server.limits.memory.MemoryPlan;
 import io.coxswain.server.limits.memory.Share;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// A process of a member on a [SimulatedHost], from its start to its end.
 public final class SimulatedLife {
   final Ledger memory;
-  final ProgressMemory progress = new ProgressMemory();
+  final PeerProgressTracker progress = new PeerProgressTracker();
   public final SimulatedClock clock;
   public final SimulatedLanes lanes;
   final PeerRequests inbox;

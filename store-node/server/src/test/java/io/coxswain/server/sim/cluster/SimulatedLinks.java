@@ -16,8 +16,8 @@ import io.coxswain.server.cluster.peer.AddressBook;
 import io.coxswain.server.cluster.peer.LinkFigures;
 import io.coxswain.server.cluster.peer.MemberNetwork;
 import io.coxswain.server.cluster.peer.MessagePurpose;
+import io.coxswain.server.cluster.peer.PeerActivityRecorder;
 import io.coxswain.server.cluster.peer.PeerIdentity;
-import io.coxswain.server.cluster.peer.Reception;
 import io.coxswain.server.sim.SeededRandomness;
 import java.io.IOException;
 import java.net.URI;
@@ -68,7 +68,7 @@ final class SimulatedLinks implements MemberNetwork {
 
   /// Another member has opened a connection to this one.
   void called(Route route) {
-    if (addresses.learnFrom(route)) {
+    if (addresses.learnCallerUrls(route)) {
       cluster.count(Mark.UNKNOWN_CALLER);
       connections.update(addresses.peerAddresses());
     }
@@ -130,7 +130,7 @@ final class SimulatedLinks implements MemberNetwork {
     return true;
   }
 
-  private Reception receptionAt(SimulatedLife other) {
+  private PeerActivityRecorder receptionAt(SimulatedLife other) {
     return other.links.connections.reception(self.memberId());
   }
 
@@ -156,8 +156,8 @@ final class SimulatedLinks implements MemberNetwork {
   }
 
   @Override
-  public Map<Long, Reception.PeerActivity> drainPeerActivity() {
-    Map<Long, Reception.PeerActivity> signs = new TreeMap<>();
+  public Map<Long, PeerActivityRecorder.PeerActivity> drainPeerActivity() {
+    Map<Long, PeerActivityRecorder.PeerActivity> signs = new TreeMap<>();
     connections.members().forEach(id -> signs.put(id, connections.reception(id).drainActivity()));
     return signs;
   }
@@ -285,7 +285,8 @@ final class SimulatedLinks implements MemberNetwork {
     var _ =
         other
             .inbox
-            .onForward(old ? addressed.toBuilder().clearFeatureInspection().build() : addressed)
+            .onForwardedRequest(
+                old ? addressed.toBuilder().clearFeatureInspection().build() : addressed)
             .thenAccept(reply ->
                 cluster
                     .network()
@@ -315,7 +316,7 @@ final class SimulatedLinks implements MemberNetwork {
   }
 
   @Override
-  public void setSettling(boolean settling) {
+  public void setStartingOrCatchingUp(boolean settling) {
     connections.settling(settling);
   }
 

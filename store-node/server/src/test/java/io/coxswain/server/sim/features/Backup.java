@@ -10,8 +10,8 @@ import io.coxswain.server.limits.memory.MemoryPlan;
 import io.coxswain.server.sim.model.LogModel;
 import io.coxswain.server.sim.model.StateCheck;
 import io.coxswain.server.sim.model.StateModel;
-import io.coxswain.server.statemachine.apply.Callers;
 import io.coxswain.server.statemachine.apply.ReplicatedState;
+import io.coxswain.server.statemachine.apply.WaitingClients;
 import io.coxswain.server.statemachine.apply.WorkObserver;
 import io.coxswain.server.statemachine.lease.LeaseStore;
 import io.coxswain.server.statemachine.watch.AppliedRevision;
@@ -54,7 +54,7 @@ record Backup(ByteString file, long index, StateModel state) {
             new Loaded(store),
             "",
             new ReplicatedState.StateMachineDependencies(
-                leases, new NoWatchers(), WorkObserver.NONE, Callers.ALL),
+                leases, new NoWatchers(), WorkObserver.NONE, WaitingClients.ALL),
             ExportedStore.TIMING,
             MemoryPlan.DEFAULT);
     new StateCheck("a backup", opened, state).requireEqual(leases.size(), leases::keysOf);

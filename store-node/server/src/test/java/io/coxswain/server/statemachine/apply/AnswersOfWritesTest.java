@@ -119,9 +119,10 @@ class AnswersOfWritesTest {
     }
   }
 
-  private StateWorld filled(String name, Callers.AwaitedRequests waiting) throws IOException {
+  private StateWorld filled(String name, WaitingClients.AwaitedRequests waiting)
+      throws IOException {
     StateWorld world =
-        new StateWorld(directory.resolve(name), new Callers(waiting, ANSWER_BYTES_MAX));
+        new StateWorld(directory.resolve(name), new WaitingClients(waiting, ANSWER_BYTES_MAX));
     for (int i = 0; i < 20; i++) {
       world.put("k%02d".formatted(i), "v".repeat(VALUE_BYTES));
     }

@@ -64,7 +64,7 @@ class LargeDeletionIT {
       for (int pieces = 1; pieces <= 3; pieces++) {
         CrashingStore store = new CrashingStore();
         try (StateWorld world =
-            new StateWorld(home.resolve("after" + pieces), Callers.ALL, store::around)) {
+            new StateWorld(home.resolve("after" + pieces), WaitingClients.ALL, store::around)) {
           fill(world);
           List<String> before = everythingIn(world);
           store.crashAfter(pieces);
@@ -105,8 +105,8 @@ class LargeDeletionIT {
   @Test
   void whoeverWaitsForOneIsKnownToWaitLong() throws IOException {
     List<Long> patient = new ArrayList<>();
-    Callers.AwaitedRequests clients =
-        new Callers.AwaitedRequests() {
+    WaitingClients.AwaitedRequests clients =
+        new WaitingClients.AwaitedRequests() {
           @Override
           public boolean isWaiting(long proposer, long requestId) {
             return true;
@@ -118,7 +118,8 @@ class LargeDeletionIT {
             patient.add(requestId);
           }
         };
-    try (StateWorld world = new StateWorld(directory, new Callers(clients, Long.MAX_VALUE))) {
+    try (StateWorld world =
+        new StateWorld(directory, new WaitingClients(clients, Long.MAX_VALUE))) {
       fill(world);
       assertThat(patient).as("of a grant, 7,000 puts at once, and one put").containsExactly(2L);
       patient.clear();

@@ -91,7 +91,7 @@ class LargeEffectTest {
           entries(world, IntStream.range(0, 100).mapToObj(i -> put(move(i % KEYS))).toList());
 
       assertThat(world.state().apply(entries))
-          .hasSizeLessThanOrEqualTo((int) Group.BYTES_MAX / VALUE.length() + 1);
+          .hasSizeLessThanOrEqualTo((int) ApplyGroup.BYTES_MAX / VALUE.length() + 1);
       assertThat(world.watched())
           .as("single puts stay live events")
           .last()
@@ -109,7 +109,7 @@ class LargeEffectTest {
       List<Entry> entries = entries(world, IntStream.range(0, 100).mapToObj(_ -> read).toList());
 
       assertThat(world.state().apply(entries))
-          .hasSizeLessThanOrEqualTo((int) Group.BYTES_MAX / VALUE.length() + 1);
+          .hasSizeLessThanOrEqualTo((int) ApplyGroup.BYTES_MAX / VALUE.length() + 1);
     }
   }
 
@@ -143,7 +143,8 @@ class LargeEffectTest {
       reference = replicated(world);
     }
     CrashingStore store = new CrashingStore();
-    try (StateWorld world = new StateWorld(directory.resolve("w"), Callers.ALL, store::around)) {
+    try (StateWorld world =
+        new StateWorld(directory.resolve("w"), WaitingClients.ALL, store::around)) {
       fill(world);
       if (standby) {
         world.follow(ReplayStart.newBuilder().setIncarnation(PRIMARY).setIndex(1).build());

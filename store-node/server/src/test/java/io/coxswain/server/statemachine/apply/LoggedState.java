@@ -86,7 +86,7 @@ public final class LoggedState implements AutoCloseable {
   /// Both states must have the same data.
   public void follow(LoggedState primary) throws IOException {
     try (StateStore.View view = primary.world.store().view()) {
-      world.follow(ReplayStarts.of(view, primary.world.state().appliedMetadata()));
+      world.follow(ReplayStarts.load(view, primary.world.state().appliedMetadata()));
     }
   }
 

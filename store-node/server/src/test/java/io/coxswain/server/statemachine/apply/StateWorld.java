@@ -43,7 +43,7 @@ public final class StateWorld implements AutoCloseable {
   static final Timing CONFIGURED = new Timing(0, 100_000_000, 1_000_000_000, 0);
 
   private final RocksStateStores stores;
-  private final Callers callers;
+  private final WaitingClients callers;
   private final UnaryOperator<StateStore> around;
   private final List<String> watched = new ArrayList<>();
   private StateStore store;
@@ -53,15 +53,16 @@ public final class StateWorld implements AutoCloseable {
   private long requestId;
 
   public StateWorld(Path directory) throws IOException {
-    this(directory, Callers.ALL);
+    this(directory, WaitingClients.ALL);
   }
 
-  StateWorld(Path directory, Callers callers) throws IOException {
+  StateWorld(Path directory, WaitingClients callers) throws IOException {
     this(directory, callers, UnaryOperator.identity());
   }
 
   /// @param around what is to stand between the state and its store
-  StateWorld(Path directory, Callers callers, UnaryOperator<StateStore> around) throws IOException {
+  StateWorld(Path directory, WaitingClients callers, UnaryOperator<StateStore> around)
+      throws IOException {
     this.callers = callers;
     this.around = around;
     stores = new RocksStateStores(directory, new MemoryBudget(1 << 20, 8 << 20));

@@ -72,7 +72,7 @@ abstract class LessorFixture {
   }
 
   /// The member around the lessor.
-  static final class FakeMember implements LeaseAuthority {
+  static final class FakeMember implements LeaseRaftOperations {
     final List<CompletableFuture<Void>> rounds = new ArrayList<>();
     final List<String> revocations = new ArrayList<>();
     final List<Long> revoked = new ArrayList<>();

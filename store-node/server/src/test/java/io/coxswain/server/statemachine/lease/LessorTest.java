@@ -239,7 +239,7 @@ class LessorTest extends LessorFixture {
     member.confirm();
     settle();
     assertThat(left).isCompletedWithValue(Optional.of(new TimeToLive(97, 100)));
-    assertThat(lessor.list()).containsExactly(2L, 1L);
+    assertThat(lessor.leaseIds()).containsExactly(2L, 1L);
   }
 
   @Test

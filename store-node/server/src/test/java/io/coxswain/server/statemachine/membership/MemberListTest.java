@@ -46,8 +46,8 @@ class MemberListTest {
                 .setCoxswainSite(east)
                 .build());
     assertThat(list.members()).hasSize(2);
-    assertThat(list.countInSiteOf(-2)).isEqualTo(1);
-    assertThat(list.countInSiteOf(7)).isZero();
+    assertThat(list.countMembersInSameSite(-2)).isEqualTo(1);
+    assertThat(list.countMembersInSameSite(7)).isZero();
     commit(Kind.ADD_VOTER, new ConfigChangeContext(-2, List.of(), false, "", true, 1, 9));
     commit(Kind.UPDATE, context(-2, "http://c:1"));
 

@@ -87,7 +87,7 @@ class DefaultQuotaStress {
         long files = member.state().sizeBytes();
         largest =
             new Largest(
-                Math.max(largest.stored(), member.kv().publishedBytes()),
+                Math.max(largest.stored(), member.kv().publishedLogicalBytes()),
                 Math.max(largest.files(), files));
         member.state().allowCompactions(STATE_BYTES_MAX - files);
         if (second * PUTS_A_SECOND % FLUSH_EVERY_PUTS == 0) {

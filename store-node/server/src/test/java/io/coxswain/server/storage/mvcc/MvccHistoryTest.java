@@ -155,7 +155,7 @@ class MvccHistoryTest {
     private void compare() {
       assertThat(member.kv().currentRevision()).isEqualTo(reference.revision());
       assertThat(member.kv().logicalBytes()).isEqualTo(reference.logicalBytes());
-      assertThat(member.kv().publishedBytes()).isEqualTo(reference.logicalBytes());
+      assertThat(member.kv().publishedLogicalBytes()).isEqualTo(reference.logicalBytes());
       for (int i = 0; i < 10; i++) {
         RangeQuery query = query();
         Outcome expected = ask(query, reference::range);

@@ -252,7 +252,7 @@ class MvccStoreLifeTest {
         Cursor cursor = view.scan(Family.HISTORY, new byte[0], Optional.empty())) {
       while (cursor.next()) {
         HistoryKey key = HistoryKey.decode(cursor.key());
-        Revision previous = HistoryRecord.decode(cursor.value()).previous();
+        Revision previous = HistoryRecord.decode(cursor.value()).previousRevision();
         lines.add(
             key.revision()
                 + (key.tombstone() ? "t" : "")

@@ -50,8 +50,8 @@ class StoredFormTest {
           .isEqualTo(Integer.signum(expected));
       assertThat(IndexKey.keyOf(encoded)).isEqualTo(key);
       assertThat(IndexKey.revisionOf(encoded)).isEqualTo(revision);
-      assertThat(IndexKey.belongsTo(encoded, IndexKey.lowerBound(key))).isTrue();
-      assertThat(IndexKey.belongsTo(encoded, IndexKey.lowerBound(other)))
+      assertThat(IndexKey.isEntryOfKey(encoded, IndexKey.lowerBound(key))).isTrue();
+      assertThat(IndexKey.isEntryOfKey(encoded, IndexKey.lowerBound(other)))
           .isEqualTo(Arrays.equals(key, other));
       assertThat(Arrays.compareUnsigned(IndexKey.lowerBound(key), encoded)).isNegative();
       assertThat(Arrays.compareUnsigned(encoded, IndexKey.upperBound(key))).isNegative();
@@ -82,7 +82,7 @@ class StoredFormTest {
     byte[] encoded = HistoryRecord.encode(new Revision(5, 1), 12_345, keyValue);
     HistoryRecord decoded = HistoryRecord.decode(encoded);
     assertThat(decoded.keyValue()).isEqualTo(keyValue);
-    assertThat(decoded.previous()).isEqualTo(new Revision(5, 1));
+    assertThat(decoded.previousRevision()).isEqualTo(new Revision(5, 1));
     assertThat(decoded.supersededBytes()).isEqualTo(12_345);
     assertThat(decoded.storedBytes()).isEqualTo(keyValue.getSerializedSize());
     assertThat(new String(encoded, ISO_8859_1))

@@ -60,7 +60,7 @@ class EtcdDumpLogsIT {
     WriteAheadLog log = WriteAheadLog.create(disk, DIRECTORY, LogFixture.IDENTITY, SMALL_SEGMENT);
     writeEveryKind(log);
     assertThat(log.segmentCount()).as("the log spans segments").isGreaterThan(2);
-    assertThat(lastSegmentBytes()).as("zeros follow").isGreaterThan(log.tailBytes());
+    assertThat(lastSegmentBytes()).as("zeros follow").isGreaterThan(log.lastSegmentBytes());
     log.close();
     requireTheSame(0);
   }
@@ -95,7 +95,7 @@ class EtcdDumpLogsIT {
   void aLogWhoseTornTailWasCutIsReadToItsEnd() throws Exception {
     WriteAheadLog log = WriteAheadLog.create(disk, DIRECTORY, LogFixture.IDENTITY);
     write(log, new HardState(1, MEMBER, 0), List.of(put(1, 1), put(1, 2)));
-    long promised = log.tailBytes();
+    long promised = log.lastSegmentBytes();
     write(log, new HardState(1, MEMBER, 2), List.of(put(1, 3)));
     log.close();
     try (Disk.File file = disk.open(lastSegment())) {

@@ -64,13 +64,13 @@ class TornTailTest {
     write(log, new HardState(1, 1, 0), promised);
     promised.add(entry(2, 4, 700));
     write(log, promisedState, promised.subList(3, 4));
-    promisedEnd = (int) log.tailBytes();
+    promisedEnd = (int) log.lastSegmentBytes();
     byte[] early = disk.content(SEGMENT);
     last.addAll(entries(2, 5, 2, 61));
     last.add(entry(2, 7, 1300));
     last.addAll(entries(2, 8, 4, 90));
     write(log, new HardState(2, 1, 7), last);
-    end = (int) log.tailBytes();
+    end = (int) log.lastSegmentBytes();
     log.close();
     int length = (end / SECTOR + 4) * SECTOR;
     before = Arrays.copyOf(early, length);
@@ -106,9 +106,9 @@ class TornTailTest {
     SimulatedDisk disk = diskHolding(after);
     WriteAheadLog log = open("whole", disk).log();
     HardState older = new HardState(2, 1, 7);
-    int from = (int) log.tailBytes();
+    int from = (int) log.lastSegmentBytes();
     write(log, new HardState(5, 4, 7), entries(5, 12, 2, 300));
-    int to = (int) log.tailBytes();
+    int to = (int) log.lastSegmentBytes();
     log.close();
     byte[] whole = disk.content(SEGMENT);
     for (int length = from; length < to; length++) {

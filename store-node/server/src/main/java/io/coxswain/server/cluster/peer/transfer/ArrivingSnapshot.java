@@ -11,7 +11,7 @@ import io.coxswain.server.base.fault.FaultCode;
 import io.coxswain.server.base.fault.StoreFault;
 import io.coxswain.server.base.wire.UnreadableEntry;
 import io.coxswain.server.base.world.Disk;
-import io.coxswain.server.base.world.Milestones;
+import io.coxswain.server.base.world.ProgressMilestones;
 import io.coxswain.server.cluster.peer.codec.MessageDecoder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -32,7 +32,7 @@ public final class ArrivingSnapshot {
   private final List<SnapshotFile> files;
   private final int[] checksums;
   private final Map<String, FilePrefix> reused;
-  private final Milestones progress = Milestones.ofBytes();
+  private final ProgressMilestones progress = ProgressMilestones.ofBytes();
   private CRC32C crc = new CRC32C();
   private int file;
   private final Syncing syncing;
@@ -67,7 +67,7 @@ public final class ArrivingSnapshot {
     requireFreeSpace(retained);
     syncOrFail(staging::sync);
     beginFile();
-    progress.advance(retained);
+    progress.addWork(retained);
     logProgress(
         retained > 0 ? "resuming an interrupted snapshot transfer" : "receiving a snapshot");
   }
@@ -137,7 +137,7 @@ public final class ArrivingSnapshot {
     if (offset == files.get(file).getBytes()) {
       finishFile(open);
     }
-    if (progress.advance(chunk.getData().size())) {
+    if (progress.addWork(chunk.getData().size())) {
       logProgress("still receiving a snapshot");
     }
   }

@@ -57,10 +57,10 @@ public final class CallGate implements ServerInterceptor {
   private static final String UNKNOWN_VERSION = "unknown";
 
   private final MemberFacts facts;
-  private final LeaderRequired leaderRequired;
+  private final RequireLeaderStreams leaderRequired;
   private final ClientVersions versions;
 
-  public CallGate(MemberFacts facts, LeaderRequired leaderRequired, Metrics metrics) {
+  public CallGate(MemberFacts facts, RequireLeaderStreams leaderRequired, Metrics metrics) {
     this.facts = facts;
     this.leaderRequired = leaderRequired;
     this.versions = new ClientVersions(metrics);

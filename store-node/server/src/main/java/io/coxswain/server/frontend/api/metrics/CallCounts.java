@@ -132,7 +132,8 @@ public final class CallCounts implements ServerInterceptor {
       timers =
           clock
               .map(now ->
-                  timers(now, metrics.histogram(ServerMetric.GRPC_HANDLING, type, service, name)))
+                  timerFactory(
+                      now, metrics.histogram(ServerMetric.GRPC_HANDLING, type, service, name)))
               .orElse(() -> () -> {});
       for (Status.Code code : Status.Code.values()) {
         handled.put(
@@ -140,7 +141,7 @@ public final class CallCounts implements ServerInterceptor {
       }
     }
 
-    private static Supplier<Runnable> timers(Clock clock, DoubleConsumer seconds) {
+    private static Supplier<Runnable> timerFactory(Clock clock, DoubleConsumer seconds) {
       return () -> {
         long start = clock.nanoTime();
         return () -> seconds.accept((clock.nanoTime() - start) / 1e9);

@@ -59,12 +59,12 @@ public final class RequestTimes {
     };
   }
 
-  private void observe(String type, boolean success, long begun) {
+  private void observe(String type, boolean success, long startNanos) {
     Map<String, DoubleConsumer> known = success ? successes : failures;
     known
         .computeIfAbsent(
             type,
             name -> metrics.histogram(ServerMetric.REQUEST_TIME, name, String.valueOf(success)))
-        .accept((clock.nanoTime() - begun) / 1e9);
+        .accept((clock.nanoTime() - startNanos) / 1e9);
   }
 }

@@ -89,7 +89,7 @@ enum CallKind {
 
   /// Whether the call is forwarded to the leader, and so needs neither this member's Raft log nor
   /// its disk.
-  boolean isForwarded() {
+  boolean isForwardedToLeader() {
     return this == KEEP_ALIVE || this == TIME_TO_LIVE;
   }
 }

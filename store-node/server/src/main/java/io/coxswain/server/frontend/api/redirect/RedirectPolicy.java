@@ -40,8 +40,8 @@ final class RedirectPolicy {
 
   private final MemberFacts facts;
   private final RecoveryWindow recovery;
-  private final Retries retries = new Retries();
-  private final SingleRetries singleRetries = new SingleRetries();
+  private final RejectedAttempts retries = new RejectedAttempts();
+  private final ExpectedRetries singleRetries = new ExpectedRetries();
 
   /// The decision about a new call.
   sealed interface Verdict {
@@ -106,7 +106,7 @@ final class RedirectPolicy {
       return new Verdict.Serve(false);
     }
     if (attempt.client() == ClientKind.GO) {
-      return decideNewGoCall(attempt, nowNanos);
+      return decideNewGoClientCall(attempt, nowNanos);
     }
     if (attempt.kind() == CallKind.WATCH) {
       // jetcd reopens a watch even after gRPC's single retry was refused, so track how long it has
@@ -123,7 +123,7 @@ final class RedirectPolicy {
     return new Verdict.Reject(Duration.ZERO);
   }
 
-  private Verdict decideNewGoCall(Attempt attempt, long nowNanos) {
+  private Verdict decideNewGoClientCall(Attempt attempt, long nowNanos) {
     CallKind kind = attempt.kind();
     boolean leaderWorks = facts.health().getLeaderWorks();
     Duration age = retries.timeSinceFirstRejection(attempt, nowNanos).orElse(Duration.ZERO);
@@ -163,7 +163,7 @@ final class RedirectPolicy {
   boolean shouldAbortCall(
       Attempt.Call call,
       CallKind kind,
-      boolean readmitted,
+      boolean isRetry,
       Duration waited,
       boolean draining,
       long nowNanos) {
@@ -177,7 +177,7 @@ final class RedirectPolicy {
     if (!canRedirect(call.client(), kind, call.requiresLeader(), nowNanos)) {
       return false;
     }
-    if (readmitted) {
+    if (isRetry) {
       return kind.isStream() && waited.compareTo(READMITTED_WATCH) >= 0;
     }
     return graceOver || call.client() != ClientKind.JAVA || kind != CallKind.WATCH;
@@ -205,7 +205,7 @@ final class RedirectPolicy {
   /// renew leases that way, which a client with only one endpoint depends on.
   private boolean canForwardToLeader(CallKind kind) {
     Sickness sickness = facts.health().getSickness();
-    return kind.isForwarded()
+    return kind.isForwardedToLeader()
         && facts.leaderId() != 0
         && sickness != Sickness.ISOLATED
         && sickness != Sickness.LEADER_UNREACHABLE;

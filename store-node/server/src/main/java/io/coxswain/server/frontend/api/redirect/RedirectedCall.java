@@ -5,7 +5,7 @@ import io.coxswain.api.error.WireError;
 import io.coxswain.api.telemetry.Health.Sickness;
 import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.frontend.api.access.CallGate;
-import io.coxswain.server.frontend.api.access.LeaderRequired;
+import io.coxswain.server.frontend.api.access.RequireLeaderStreams;
 import io.coxswain.server.frontend.api.backend.CallerLoop;
 import io.coxswain.server.frontend.api.redirect.RedirectPolicy.Verdict;
 import io.coxswain.server.frontend.api.response.ChunkSink;
@@ -68,11 +68,11 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
   private final Executor loop;
   private final @Nullable WriteClaim claim;
   private final boolean logsInToReopen;
-  private final Streak waiting = new Streak();
+  private final ConditionTimer waiting = new ConditionTimer();
 
   /// Measures how long the member has had no leader. Confined to the lane that calls
-  /// [LeaderRequired#closeStreams].
-  private final Streak leaderless = new Streak();
+  /// [RequireLeaderStreams#closeStreams].
+  private final ConditionTimer leaderless = new ConditionTimer();
 
   private Context context = Context.current();
   private @Nullable WatchStream watchers;
@@ -110,7 +110,7 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
           context.withValues(
               WATCH_OPENED,
               opened -> watchers = opened,
-              LeaderRequired.EXEMPT,
+              RequireLeaderStreams.EXEMPT,
               this::shouldDelayNoLeaderError);
     }
     ServerCall.Listener<Q> listener =
@@ -166,7 +166,8 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
       return;
     }
     CallKind kind = call.kind().refineByRequest(firstRequest());
-    if (kind.isForwarded() && (!isResponsePending() || sentResponseCount() != responsesSeen)) {
+    if (kind.isForwardedToLeader()
+        && (!isResponsePending() || sentResponseCount() != responsesSeen)) {
       responsesSeen = sentResponseCount();
       waiting.reset();
     }

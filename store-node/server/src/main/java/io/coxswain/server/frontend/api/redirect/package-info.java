@@ -2,7 +2,7 @@
 ///
 /// `Redirects` wraps each client call in a `RedirectedCall`. `RedirectPolicy` decides from the
 /// member's health, the `ClientKind` and the `CallKind` whether the call is served or rejected.
-/// `Retries` recognizes a client that keeps retrying on this member, and `DrainSchedule` decides
+/// `RejectedAttempts` recognizes a client that keeps retrying on this member, and `DrainSchedule` decides
 /// when to close connections.
 ///
 /// Start reading at `RedirectPolicy`.

@@ -38,13 +38,13 @@ public interface ChunkSink {
 
   /// Returns the maximum size of one write. Small writes make a slow client distinguishable from a
   /// stalled one. A chunk may be split at any byte to meet this limit.
-  default int sliceBytesMax() {
+  default int maxWriteBytes() {
     return 64 << 10;
   }
 
   /// Runs `action` once the client has read the whole response or has disconnected. Called after
   /// gRPC reports the call as complete.
-  default void whenConsumed(Runnable action) {
+  default void whenResponseRead(Runnable action) {
     action.run();
   }
 

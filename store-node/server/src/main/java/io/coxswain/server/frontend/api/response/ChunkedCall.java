@@ -63,7 +63,7 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
         if (sink == null) {
           markEnded();
         } else {
-          sink.whenConsumed(ChunkedCall.this::markEnded);
+          sink.whenResponseRead(ChunkedCall.this::markEnded);
         }
         super.onComplete();
       }

@@ -114,7 +114,7 @@ final class ChunkedRangeEncoder implements ChunkedCall.ChunkedMessage {
       ResponseBudget.Grant current,
       ChunkSink sink,
       ChunkSink.ChunkWriteListener onDone) {
-    int length = Math.min(rest.size(), sink.sliceBytesMax());
+    int length = Math.min(rest.size(), sink.maxWriteBytes());
     current.recordProgress(length);
     sink.send(
         rest.substring(0, length),
@@ -144,9 +144,11 @@ final class ChunkedRangeEncoder implements ChunkedCall.ChunkedMessage {
       ResponseBudget.Grant before, ChunkSink sink, ChunkSink.ChunkWriteListener onDone) {
     var _ =
         before
-            .reserveNext(lastBytes) // The next chunk will be about the same size.
+            .reserveNextChunk(lastBytes) // The next chunk will be about the same size.
             .thenAccept(next -> {
-              next.markBuilding(); // Waiting for the event loop does not count as a client stall.
+              next
+                  .suspendStallTimeout(); // Waiting for the event loop does not count as a client
+                                          // stall.
               loop.execute(() -> {
                 grant = next;
                 if (ended) {

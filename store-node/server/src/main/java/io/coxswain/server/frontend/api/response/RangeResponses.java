@@ -42,7 +42,7 @@ public final class RangeResponses {
     if (request.getRangeEnd().isEmpty()) {
       return readWithinBudget(query, call);
     }
-    if (!budget.smallResponseQueue().isFull(call.origin().holder())) {
+    if (!budget.smallResponseQueue().mustWait(call.origin().holder())) {
       try {
         return readWhole(query, QUICK, call);
       } catch (KvReads.ReadCostExceeded _) {
@@ -56,7 +56,7 @@ public final class RangeResponses {
 
   private CompletableFuture<RangeResult> readWithinBudget(
       RangeQuery query, ChunkedCall<?, ?> call) {
-    if (!budget.smallResponseQueue().isFull(call.origin().holder())) {
+    if (!budget.smallResponseQueue().mustWait(call.origin().holder())) {
       return readWholeOrChunked(query, call);
     }
     // Reserve the maximum, because the size is unknown until the response is built.
@@ -104,7 +104,7 @@ public final class RangeResponses {
         .thenComposeAsync(
             grant -> {
               call.whenEnded(grant::release);
-              grant.markBuilding();
+              grant.suspendStallTimeout();
               RangeScan scan = kv.scan(query, budget.largeResponseQueue().bytesMax() / 4);
               call.whenEnded(scan::close);
               return SteppedScan.prepare(scan, loop)

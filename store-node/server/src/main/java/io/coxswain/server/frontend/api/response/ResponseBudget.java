@@ -101,8 +101,8 @@ public final class ResponseBudget {
     }
 
     /// Whether a request from this user or connection would have to wait for memory now.
-    synchronized boolean isFull(Holder holder) {
-      return pool.isFull(holder, SMALL_BYTES_MAX);
+    synchronized boolean mustWait(Holder holder) {
+      return pool.mustWait(holder, SMALL_BYTES_MAX);
     }
 
     /// Accounts for a response that is already in memory, without waiting or checking the limit.
@@ -142,7 +142,7 @@ public final class ResponseBudget {
       synchronized (this) {
         pool.enqueue(next, bytes, hasBegun);
       }
-      grantWaiting();
+      grantWaitingRequests();
       return next;
     }
 
@@ -150,7 +150,7 @@ public final class ResponseBudget {
       return pool.cancel(waiting);
     }
 
-    private void grantWaiting() {
+    private void grantWaitingRequests() {
       for (Grant next = grantNext(); next != null; next = grantNext()) {
         // If the call has ended meanwhile, the future's callback releases the memory.
         next.future.complete(next);
@@ -171,19 +171,19 @@ public final class ResponseBudget {
       synchronized (this) {
         late = pool.timedOutEntries();
         late.forEach(pool::cancel);
-        unread = revokeStalled(clock.nanoTime());
-        unread.addAll(revokeSlowOfLargestHolder());
+        unread = revokeStalledGrants(clock.nanoTime());
+        unread.addAll(revokeSlowGrants());
       }
       late.forEach(each ->
           each.future.completeExceptionally(new RequestFailed(WireError.TOO_MANY_REQUESTS)));
       unread.forEach(each -> each.onStall.run());
-      grantWaiting();
+      grantWaitingRequests();
     }
 
     /// Selects slow responses to abort from the client that holds the most memory. This frees
     /// memory for a waiting client that holds none, before its request times out.
-    private List<Grant> revokeSlowOfLargestHolder() {
-      Grant starved = pool.findStarvedEntryOfEmptyHolder();
+    private List<Grant> revokeSlowGrants() {
+      Grant starved = pool.findStarvedEntryOfHolderWithoutGrants();
       List<Grant> slow = new ArrayList<>();
       if (starved != null) {
         long missing = pool.used() + starved.bytes() - bytesMax;
@@ -201,8 +201,8 @@ public final class ResponseBudget {
     /// Selects stalled responses to abort, longest stalled first. A response that has stalled for
     /// `STALL_NANOS_MAX` is always selected. One that exceeds the shorter congestion timeout is
     /// selected only if waiting requests need its memory.
-    private List<Grant> revokeStalled(long now) {
-      long wanted = pool.congestedBytes();
+    private List<Grant> revokeStalledGrants(long now) {
+      long wanted = pool.longWaitingBytes();
       List<Grant> longestStalledFirst =
           pool.grantedEntries().stream()
               .filter(each -> !each.building)
@@ -247,7 +247,7 @@ public final class ResponseBudget {
     }
 
     /// Suspends the stall timeout until [#recordProgress(long)], because the response is still being built.
-    void markBuilding() {
+    void suspendStallTimeout() {
       synchronized (queue) {
         building = true;
       }
@@ -280,11 +280,11 @@ public final class ResponseBudget {
           setBytes(newBytes);
         }
       }
-      queue.grantWaiting();
+      queue.grantWaitingRequests();
     }
 
     /// Reserves memory for the next chunk of the same response, without a timeout.
-    CompletableFuture<Grant> reserveNext(long bytes) {
+    CompletableFuture<Grant> reserveNextChunk(long bytes) {
       return queue.reserve(holder, bytes, true, onStall);
     }
 
@@ -298,7 +298,7 @@ public final class ResponseBudget {
         queue.pool.release(this);
         ledger.release(Share.ANSWERS, bytes());
       }
-      queue.grantWaiting();
+      queue.grantWaitingRequests();
     }
 
     private void setBytes(long newBytes) {

@@ -33,26 +33,26 @@ final class TxnCost {
   ///
   /// @param spentNanos the part of the time limit that authorization takes
   /// @throws KvReads.ReadCostExceeded if the transaction exceeds the memory or time limit
-  long responseBytes(TxnRequest txn, long spentNanos) {
+  long estimateResponseBytes(TxnRequest txn, long spentNanos) {
     ReadCost left = max.minus(new ReadCost(0, spentNanos));
     new CompareCostEstimator(left.nanos()).chargeComparisons(txn);
     try {
       ReadCost small =
           new ReadCost(Math.min(max.bytes(), ResponseBudget.SMALL_BYTES_MAX), ReadCost.STEP_NANOS);
-      return new ReadCostEstimator(true, small).bytesOf(reading -> reading.add(txn));
+      return new ReadCostEstimator(true, small).estimateReadBytes(reading -> reading.add(txn));
     } catch (KvReads.ReadCostExceeded _) {
-      return new ReadCostEstimator(false, left).bytesOf(reading -> reading.add(txn));
+      return new ReadCostEstimator(false, left).estimateReadBytes(reading -> reading.add(txn));
     }
   }
 
   /// Estimates the size of the previous value that a put returns.
-  long responseBytes(PutRequest put) {
-    return new ReadCostEstimator(true, max).bytesOf(reading -> reading.add(put));
+  long estimateResponseBytes(PutRequest put) {
+    return new ReadCostEstimator(true, max).estimateReadBytes(reading -> reading.add(put));
   }
 
   /// Estimates the size of the previous values that a delete returns.
-  long responseBytes(DeleteRangeRequest delete) {
-    return new ReadCostEstimator(true, max).bytesOf(reading -> reading.add(delete));
+  long estimateResponseBytes(DeleteRangeRequest delete) {
+    return new ReadCostEstimator(true, max).estimateReadBytes(reading -> reading.add(delete));
   }
 
   /// Charges every comparison against the time limit, because it is unknown until apply time which
@@ -94,7 +94,7 @@ final class TxnCost {
       this.left = max;
     }
 
-    long bytesOf(Consumer<ReadCostEstimator> operations) {
+    long estimateReadBytes(Consumer<ReadCostEstimator> operations) {
       long before = left.bytes();
       operations.accept(this);
       return before - left.bytes();

@@ -33,8 +33,8 @@ public final class TxnResponses {
   /// @throws io.coxswain.server.base.fault.RequestFailed if the response can never fit
   public CompletableFuture<TxnResponse> executeReadOnly(
       TxnRequest request, ChunkedCall<?, ?> call) {
-    long bytes = responseBytes(request, 0);
-    if (!needsPermit(bytes)) {
+    long bytes = estimateResponseBytes(request, 0);
+    if (!needsMemoryReservation(bytes)) {
       return CompletableFuture.completedFuture(execute(request));
     }
     return reserveMemory(bytes, call)
@@ -57,18 +57,18 @@ public final class TxnResponses {
   /// @param spentNanos the time for authorization, which counts against the transaction's time
   ///     limit
   /// @throws io.coxswain.server.base.fault.RequestFailed if the response can never fit
-  public long responseBytes(TxnRequest request, long spentNanos) {
-    return estimateOrReject(() -> cost.responseBytes(request, spentNanos));
+  public long estimateResponseBytes(TxnRequest request, long spentNanos) {
+    return estimateOrReject(() -> cost.estimateResponseBytes(request, spentNanos));
   }
 
   /// Estimates the size of the previous value that a put returns.
-  public long responseBytes(PutRequest request) {
-    return request.getPrevKv() ? estimateOrReject(() -> cost.responseBytes(request)) : 0;
+  public long estimateResponseBytes(PutRequest request) {
+    return request.getPrevKv() ? estimateOrReject(() -> cost.estimateResponseBytes(request)) : 0;
   }
 
   /// Estimates the size of the previous values that a deletion returns.
-  public long responseBytes(DeleteRangeRequest request) {
-    return request.getPrevKv() ? estimateOrReject(() -> cost.responseBytes(request)) : 0;
+  public long estimateResponseBytes(DeleteRangeRequest request) {
+    return request.getPrevKv() ? estimateOrReject(() -> cost.estimateResponseBytes(request)) : 0;
   }
 
   private static long estimateOrReject(LongSupplier bytes) {
@@ -80,7 +80,7 @@ public final class TxnResponses {
   }
 
   /// Whether a response of this size counts against the budget.
-  public static boolean needsPermit(long bytes) {
+  public static boolean needsMemoryReservation(long bytes) {
     return bytes > ResponseBudget.TINY_BYTES_MAX;
   }
 
@@ -92,7 +92,7 @@ public final class TxnResponses {
         .thenApplyAsync(
             grant -> {
               call.whenEnded(grant::release);
-              grant.markBuilding();
+              grant.suspendStallTimeout();
               return grant;
             },
             loops.backgroundExecutor(call.origin().holder()));

@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Sends a watch stream's notices to a gRPC client. The hub sends from its own lane and
-/// [WatchConversation] from the client's event loop, so a lock serializes the messages.
+/// [WatchRequestHandler] from the client's event loop, so a lock serializes the messages.
 public final class GrpcWatchOutlet implements WatchOutlet {
   /// The watch ID of a response that belongs to no particular watcher.
   static final long NO_WATCH_ID = -1;
@@ -65,7 +65,7 @@ public final class GrpcWatchOutlet implements WatchOutlet {
       return;
     }
     WatchResponse message = toWire(notice, headers);
-    boolean packed = call != null && call.wouldShareBuffer(message);
+    boolean packed = call != null && call.wouldBeBatched(message);
     client.onNext(message);
     unread.recordSent(message.getSerializedSize(), packed);
   }
@@ -82,12 +82,12 @@ public final class GrpcWatchOutlet implements WatchOutlet {
 
   @Override
   public long unreadNanos() {
-    return unread.waitingNanos();
+    return unread.oldestUnreadNanos();
   }
 
   @Override
   public long unreadBytes() {
-    return unread.total();
+    return unread.totalBytes();
   }
 
   @Override

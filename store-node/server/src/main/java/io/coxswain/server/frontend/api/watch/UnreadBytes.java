@@ -109,14 +109,14 @@ public final class UnreadBytes {
 
   /// Returns how long data has been unread. This method is called when memory is short, so it also
   /// releases the memory reserved for socket buffers that the stream is not using.
-  long waitingNanos() {
+  long oldestUnreadNanos() {
     if (call != null && call.isBlockedByFlowControl()) {
       memory.release(Share.WATCHES, socketBytes.getAndSet(0));
     }
     return bytes.get() == 0 ? 0 : clock.nanoTime() - sinceNanos;
   }
 
-  long total() {
+  long totalBytes() {
     long sum = bytes.get() + socketBytes.get();
     for (SharedEvent event : large) {
       sum += event.bytes().size();

@@ -127,7 +127,7 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   @Override
   public synchronized void sendMessage(R message) {
     MessageLite envelope = (MessageLite) message;
-    if (waiting.isEmpty() && !wouldShareBuffer(envelope)) {
+    if (waiting.isEmpty() && !wouldBeBatched(envelope)) {
       begun = true;
       super.sendMessage(message);
     } else {
@@ -137,7 +137,7 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
   /// Whether this message, if sent now, would be combined with other small messages into one
   /// buffer.
-  synchronized boolean wouldShareBuffer(MessageLite message) {
+  synchronized boolean wouldBeBatched(MessageLite message) {
     return begun
         && canBypassGrpc()
         && message.getSerializedSize() + PREFIX_BYTES < SMALL_BYTES

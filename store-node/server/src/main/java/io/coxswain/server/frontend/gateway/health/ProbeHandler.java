@@ -29,7 +29,7 @@ public final class ProbeHandler {
   record Check(String name, Supplier<CompletableFuture<Optional<String>>> run) {}
 
   private record Outcome(Check check, Optional<String> failure) {
-    String line() {
+    String formatLine() {
       return failure
           .map(why -> "[-]%s failed: %s\n".formatted(check.name(), why))
           .orElse("[+]%s ok\n".formatted(check.name()));
@@ -59,7 +59,7 @@ public final class ProbeHandler {
   }
 
   /// Registers the probe's paths in a routing table.
-  public void addTo(Map<String, Handler> byPath) {
+  public void registerRoutes(Map<String, Handler> byPath) {
     byPath.put(
         "/" + type,
         new GetOnly(exchange -> {
@@ -89,7 +89,7 @@ public final class ProbeHandler {
     StringBuilder lines = new StringBuilder();
     boolean failed = false;
     for (Outcome outcome : outcomes) {
-      lines.append(outcome.line());
+      lines.append(outcome.formatLine());
       failed |= outcome.failure().isPresent();
       record(outcome);
     }

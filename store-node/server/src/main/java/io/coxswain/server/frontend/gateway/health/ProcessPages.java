@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 public final class ProcessPages {
   private static final long METRICS_BYTES = 128 << 10;
 
-  private final LongPage.Permits permits;
+  private final LargePageHandler.Permits permits;
   private final Metrics metrics;
 
-  public ProcessPages(LongPage.Permits permits, Metrics metrics) {
+  public ProcessPages(LargePageHandler.Permits permits, Metrics metrics) {
     this.permits = permits;
     this.metrics = metrics;
   }
@@ -29,7 +29,7 @@ public final class ProcessPages {
   /// Registers the pages in a routing table.
   public void registerRoutes(Map<String, Handler> byPath) {
     byPath.put("/version", new GetOnly(exchange -> exchange.respond(versionPage())));
-    byPath.put("/metrics", new LongPage(permits, METRICS_BYTES, this::metricsText));
+    byPath.put("/metrics", new LargePageHandler(permits, METRICS_BYTES, this::metricsText));
     byPath.put("/debug/vars", new GetOnly(exchange -> exchange.respond(debugVarsPage())));
   }
 

@@ -1,6 +1,6 @@
 package io.coxswain.server.frontend.gateway.http;
 
-import io.coxswain.server.frontend.gateway.limits.HeldRequest;
+import io.coxswain.server.frontend.gateway.limits.Http1RequestMemory;
 import io.coxswain.server.frontend.gateway.limits.UndecodedBytes;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
@@ -105,6 +105,6 @@ public final class Http1 {
         // is answered.
         new FlowControlHandler(),
         new Http1Handler(
-            router, new HeldRequest(router.inboundBudget().connections(), connection)));
+            router, new Http1RequestMemory(router.inboundBudget().connectionLimit(), connection)));
   }
 }

@@ -3,7 +3,7 @@ package io.coxswain.server.frontend.gateway.http;
 import com.google.protobuf.ByteString;
 import io.coxswain.server.frontend.gateway.limits.ArrivingBody;
 import io.coxswain.server.frontend.gateway.limits.ClientConnection;
-import io.coxswain.server.frontend.gateway.limits.HeldRequest;
+import io.coxswain.server.frontend.gateway.limits.Http1RequestMemory;
 import io.coxswain.server.frontend.gateway.limits.InboundBudget;
 import io.coxswain.server.limits.memory.Holder;
 import io.coxswain.server.statemachine.contract.Faults;
@@ -46,7 +46,7 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
   private static final Logger LOG = LoggerFactory.getLogger(Http1Handler.class);
 
   private final HttpRouter router;
-  private final HeldRequest held;
+  private final Http1RequestMemory held;
 
   /// The request that is being received. Null between requests, and while the rest of a rejected
   /// request is discarded.
@@ -64,7 +64,7 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
 
   private record Arriving(HttpRequest head, ArrivingBody body) {}
 
-  Http1Handler(HttpRouter router, HeldRequest held) {
+  Http1Handler(HttpRouter router, Http1RequestMemory held) {
     this.router = router;
     this.held = held;
   }
@@ -355,7 +355,8 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
       router.commonHeaders(call()).forEach(all::set);
       all.set("date", router.dateHeader());
       headers.forEach(all::set);
-      if (draining || router.inboundBudget().connections().isOverflow(context.channel())) {
+      if (draining
+          || router.inboundBudget().connectionLimit().isAcceptedOverLimit(context.channel())) {
         all.set("connection", "close");
       }
     }

@@ -147,9 +147,9 @@ final class Http2Exchange extends Exchange {
 
     /// Parses `content-length`, because gRPC's `Http2Headers` has no numeric getters. Returns -1 if
     /// it is missing or invalid.
-    private static long parseContentLength(@Nullable String announced) {
+    private static long parseContentLength(@Nullable String headerValue) {
       try {
-        return announced == null ? -1 : Long.parseLong(announced);
+        return headerValue == null ? -1 : Long.parseLong(headerValue);
       } catch (NumberFormatException _) {
         return -1;
       }

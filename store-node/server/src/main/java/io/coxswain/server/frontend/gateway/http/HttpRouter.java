@@ -81,9 +81,9 @@ public final class HttpRouter implements Handler {
       return true;
     }
     FairPool.Reservation retained =
-        inbound.openRequests().newReservation(exchange.origin().holder(), exchange::abort);
+        inbound.openRequestPool().newReservation(exchange.origin().holder(), exchange::abort);
     exchange.onFinish(retained::release);
-    return retained.tryResize(inbound.retainedCost(2L * length) + objectBytes);
+    return retained.tryResize(inbound.openRequestCost(2L * length) + objectBytes);
   }
 
   static boolean isJsonPath(String path) {

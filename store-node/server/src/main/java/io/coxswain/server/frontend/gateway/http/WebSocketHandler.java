@@ -2,7 +2,7 @@ package io.coxswain.server.frontend.gateway.http;
 
 import io.coxswain.server.frontend.gateway.limits.ArrivingBody;
 import io.coxswain.server.frontend.gateway.limits.ClientConnection;
-import io.coxswain.server.frontend.gateway.limits.HeldRequest;
+import io.coxswain.server.frontend.gateway.limits.Http1RequestMemory;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -40,7 +40,7 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
   private static final String BEARER = "Bearer";
 
   private final HttpRouter router;
-  private final HeldRequest held;
+  private final Http1RequestMemory held;
   private final HttpCall upgradeRequest;
   private @Nullable WebSocketExchange exchange;
 
@@ -48,7 +48,7 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
   /// reservation at least doubles when it grows.
   private long reservedBytes;
 
-  WebSocketHandler(HttpRouter router, HeldRequest held, HttpCall upgradeRequest) {
+  WebSocketHandler(HttpRouter router, Http1RequestMemory held, HttpCall upgradeRequest) {
     this.held = held;
     this.router = router;
     this.upgradeRequest = upgradeRequest;
@@ -74,7 +74,7 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
     if (!router.allowsOrigin(upgradeRequest)) {
       return Optional.of(HttpReply.error(403, "The Origin of this request is not in --cors."));
     }
-    return router.inboundBudget().connections().isOverflow(connection)
+    return router.inboundBudget().connectionLimit().isAcceptedOverLimit(connection)
         ? Optional.of(HttpReply.tooManyRequests())
         : Optional.empty();
   }

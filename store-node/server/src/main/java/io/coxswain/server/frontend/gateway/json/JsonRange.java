@@ -73,12 +73,12 @@ final class JsonRange implements ChunkSink {
 
   /// Prevents chunks from being split, because only whole protobuf fields can be printed as JSON.
   @Override
-  public int sliceBytesMax() {
+  public int maxWriteBytes() {
     return Integer.MAX_VALUE;
   }
 
   @Override
-  public void whenConsumed(Runnable action) {
+  public void whenResponseRead(Runnable action) {
     exchange.runOnLoop(() -> exchange.onFinish(action));
   }
 

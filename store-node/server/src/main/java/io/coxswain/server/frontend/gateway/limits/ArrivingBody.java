@@ -26,7 +26,7 @@ public final class ArrivingBody {
       InboundBudget.Sender sender) {
     this.target = target;
     this.bytesMax = inbound.bodyBytesMax();
-    this.arrival = inbound.begin(holder, BYTES_HELD_PER_BYTE, sender);
+    this.arrival = inbound.beginRequest(holder, BYTES_HELD_PER_BYTE, sender);
     this.announced = announced < 0 ? bytesMax : announced;
   }
 
@@ -41,7 +41,7 @@ public final class ArrivingBody {
     if (last) {
       arrival.markComplete(target);
     } else if (bytes.isReadable()) {
-      arrival.recordPartial(bytes.readableBytes(), announced);
+      arrival.recordReceivedBytes(bytes.readableBytes(), announced);
     }
     return true;
   }

@@ -82,7 +82,7 @@ public final class ConnectionLimit {
   ConnectionLimit(Ledger memory, Clock clock, Users users, Pacing pacing) {
     this.pacing = pacing;
     this.users = users;
-    this.calls = new StreamBudget(this::bytesMax, clock);
+    this.calls = new StreamBudget(this::clientMemoryBytesMax, clock);
     this.memory = memory;
     this.fileDescriptors =
         ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
@@ -111,14 +111,14 @@ public final class ConnectionLimit {
 
   /// Returns the current connection limit, which varies with the free memory.
   public long maxConnections() {
-    return Math.max(1, Math.min(fileDescriptors, maxByMemory()));
+    return Math.max(1, Math.min(fileDescriptors, maxConnectionsByMemory()));
   }
 
-  private long maxByMemory() {
-    return (bytesMax() - calls.usedBytes()) / BYTES_EACH;
+  private long maxConnectionsByMemory() {
+    return (clientMemoryBytesMax() - calls.usedBytes()) / BYTES_EACH;
   }
 
-  private long bytesMax() {
+  private long clientMemoryBytesMax() {
     long leftByKeys = memory.bytesMax(Share.KEY_INDEX) - memory.used(Share.KEY_INDEX);
     return Math.max(leftByKeys, memory.plan().heapBytes() / HEAP_DIVISOR);
   }
@@ -155,14 +155,14 @@ public final class ConnectionLimit {
 
   /// Whether the connection was accepted beyond the limit, and so must close after its first
   /// response.
-  public boolean isOverflow(Channel connection) {
+  public boolean isAcceptedOverLimit(Channel connection) {
     return overflow.contains(connection);
   }
 
   /// Returns false and logs a warning for an overflow connection. The caller must then close it
   /// without sending anything, so that gRPC clients back off.
   public boolean tryAdmitHttp2(Channel connection) {
-    if (isOverflow(connection)) {
+    if (isAcceptedOverLimit(connection)) {
       logRejectionOnce(connection);
       return false;
     }
@@ -223,14 +223,16 @@ public final class ConnectionLimit {
               "%d client connections are open, and this member has no %s for more"
                   .formatted(
                       open.size(),
-                      maxByMemory() < fileDescriptors ? "memory" : "file descriptors (ulimit -n)"))
+                      maxConnectionsByMemory() < fileDescriptors
+                          ? "memory"
+                          : "file descriptors (ulimit -n)"))
           .addKeyValue("remedy", "raise that limit, or make clients share connections")
           .log("rejected a client connection");
     }
   }
 
-  private void closeSurplus() {
-    long surplus = open.size() - Math.max(1, bytesMax() / BYTES_EACH);
+  private void closeExcessConnections() {
+    long surplus = open.size() - Math.max(1, clientMemoryBytesMax() / BYTES_EACH);
     if (surplus > 0) {
       LOG.atWarn()
           .addKeyValue("connections", surplus)
@@ -291,7 +293,7 @@ public final class ConnectionLimit {
           listening
               .executor()
               .scheduleWithFixedDelay(
-                  ConnectionLimit.this::closeSurplus,
+                  ConnectionLimit.this::closeExcessConnections,
                   CHECK_INTERVAL_SECONDS,
                   CHECK_INTERVAL_SECONDS,
                   TimeUnit.SECONDS);

@@ -3,9 +3,9 @@ package io.coxswain.server.frontend.gateway.limits;
 import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.limits.memory.FairPool;
 import io.coxswain.server.limits.memory.Holder;
-import io.coxswain.server.limits.memory.Holdings;
 import io.coxswain.server.limits.memory.Ledger;
 import io.coxswain.server.limits.memory.Share;
+import io.coxswain.server.limits.memory.UsageByHolder;
 import io.coxswain.server.limits.memory.WaitingPool;
 import io.coxswain.server.limits.memory.WaitingPool.Limits;
 import io.coxswain.server.limits.pacing.Pacing;
@@ -22,7 +22,7 @@ import java.util.SequencedSet;
 /// cannot block others for long.
 ///
 /// A call can keep its request for as long as it is open, so requests also count against
-/// [#openRequests()] until their calls end.
+/// [#openRequestPool()] until their calls end.
 public final class InboundBudget {
   /// The flow-control window with which every HTTP/2 stream begins (RFC 9113, 6.9.2).
   public static final int WINDOW_BYTES = 65_535;
@@ -38,7 +38,7 @@ public final class InboundBudget {
   private static final long IDLE_NANOS_MAX = Duration.ofSeconds(3).toNanos();
 
   /// How long a fully received request may stay in the pool for large requests. It then counts only
-  /// against [#openRequests()], so that long-running calls do not block new requests.
+  /// against [#openRequestPool()], so that long-running calls do not block new requests.
   private static final long SERVICE_NANOS_MAX = Duration.ofSeconds(10).toNanos();
 
   /// Flow control for the client that sends a request. The methods are called under a lock, so they
@@ -76,7 +76,7 @@ public final class InboundBudget {
 
   /// The memory held by small requests, and by the first bytes of large requests that await
   /// admission.
-  private final Holdings<Arrival> unadmittedBytes = new Holdings<>();
+  private final UsageByHolder<Arrival> unadmittedBytes = new UsageByHolder<>();
 
   /// The incomplete small requests, longest idle first.
   private final SequencedSet<Arrival> incompleteSmallRequests = new LinkedHashSet<>();
@@ -95,7 +95,7 @@ public final class InboundBudget {
     this.large = new WaitingPool<>(limits, clock::nanoTime);
   }
 
-  public ConnectionLimit connections() {
+  public ConnectionLimit connectionLimit() {
     return connections;
   }
 
@@ -103,19 +103,19 @@ public final class InboundBudget {
     return bodyBytesMax;
   }
 
-  public FairPool openRequests() {
+  public FairPool openRequestPool() {
     return openRequests;
   }
 
-  /// Returns the bytes that a request is charged in [#openRequests()]. The charge is capped, so
+  /// Returns the bytes that a request is charged in [#openRequestPool()]. The charge is capped, so
   /// that one request always fits into an idle pool, however high `--max-request-bytes` is.
-  public long retainedCost(long bytes) {
+  public long openRequestCost(long bytes) {
     return Math.min(bytes, openRequests.capacity() / 2);
   }
 
   /// @param heldPerByte the bytes of memory that each received byte takes until the request is
   ///     served
-  public Arrival begin(Holder holder, int heldPerByte, Sender sender) {
+  public Arrival beginRequest(Holder holder, int heldPerByte, Sender sender) {
     return new Arrival(holder, heldPerByte, sender);
   }
 
@@ -139,34 +139,34 @@ public final class InboundBudget {
       }
     }
     large.timedOutEntries().forEach(Arrival::refuse);
-    admitNext();
+    admitWaitingRequests();
   }
 
   /// Frees memory while requests exceed their budget, by rejecting requests that are small or still
   /// waiting. Stalled requests go first, then the newest requests of the client that uses the most
   /// memory.
-  private void makeRoomFor(Arrival last) {
-    while (isShareExceeded() && (last.state == State.FREE || last.state == State.WAITING)) {
+  private void makeRoomFor(Arrival request) {
+    while (isOverBudget() && (request.state == State.FREE || request.state == State.WAITING)) {
       if (!incompleteSmallRequests.isEmpty()
           && incompleteSmallRequests.getFirst().stalledNanos(clock.nanoTime()) >= IDLE_NANOS_MAX) {
         incompleteSmallRequests.getFirst().refuse();
       } else {
         SequencedSet<Arrival> larger =
-            unadmittedBytes.itemsOfLargestHolderAbove(unadmittedBytes.heldBy(last.holder));
-        (larger.isEmpty() ? last : larger.getLast()).refuse();
+            unadmittedBytes.itemsOfLargestHolderAbove(unadmittedBytes.heldBy(request.holder));
+        (larger.isEmpty() ? request : larger.getLast()).refuse();
       }
     }
   }
 
   /// Whether requests use more memory than [Share#REQUESTS] allows. A request larger than half of
   /// that budget counts as only half, so that small requests can still use the other half.
-  private boolean isShareExceeded() {
+  private boolean isOverBudget() {
     long all = memory.bytesMax(Share.REQUESTS);
     long oversizedExcess = Math.max(0, large.used() - all / 2);
     return memory.used(Share.REQUESTS) - oversizedExcess > all;
   }
 
-  private void admitNext() {
+  private void admitWaitingRequests() {
     for (Arrival next = large.grantNext(); next != null; next = large.grantNext()) {
       next.admit();
     }
@@ -188,7 +188,7 @@ public final class InboundBudget {
     /// Records that `bytes` of an incomplete request have arrived in total.
     ///
     /// @param totalBytes the request's full length
-    public void recordPartial(long bytes, long totalBytes) {
+    public void recordReceivedBytes(long bytes, long totalBytes) {
       synchronized (InboundBudget.this) {
         if (state == State.SERVED) {
           releaseAndReset(); // These bytes start the stream's next message.
@@ -206,13 +206,13 @@ public final class InboundBudget {
     }
 
     /// Records that the whole request has arrived. An admitted request keeps its reservation until
-    /// it is served. A request to one of the [WaitingRoutes] releases it here, and then counts only
-    /// against [#openRequests()].
+    /// it is served. A request to one of the [LongRunningRoutes] releases it here, and then counts only
+    /// against [#openRequestPool()].
     ///
     /// @param target the gRPC method or HTTP path
     public void markComplete(CharSequence target) {
       synchronized (InboundBudget.this) {
-        if (state == State.ADMITTED && !WaitingRoutes.contains(target)) {
+        if (state == State.ADMITTED && !LongRunningRoutes.contains(target)) {
           state = State.SERVED;
           progressNanos = clock.nanoTime();
         } else if (state != State.SERVED) {
@@ -235,7 +235,7 @@ public final class InboundBudget {
       }
       unregister();
       state = State.FREE;
-      admitNext();
+      admitWaitingRequests();
     }
 
     /// Releases an admitted request's memory, and rejects the request if it is incomplete.
@@ -252,7 +252,7 @@ public final class InboundBudget {
         unregister();
         state = State.ENDED;
         sender.refuse();
-        admitNext();
+        admitWaitingRequests();
       }
     }
 

@@ -1,7 +1,7 @@
 package io.coxswain.server.frontend.gateway.limits;
 
 import io.coxswain.server.limits.memory.Holder;
-import io.coxswain.server.limits.memory.Holdings;
+import io.coxswain.server.limits.memory.UsageByHolder;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ final class OpenConnections<C> {
   static final int EVICTIONS_PER_TICK = 16;
 
   private final Map<C, Holder> holders = new HashMap<>();
-  private final Holdings<C> holdings = new Holdings<>();
+  private final UsageByHolder<C> holdings = new UsageByHolder<>();
   private int evictions;
 
   synchronized void add(C connection, Holder holder) {

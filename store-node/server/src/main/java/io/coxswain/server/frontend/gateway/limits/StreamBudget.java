@@ -65,7 +65,7 @@ public final class StreamBudget {
   /// Identifies the caller of a new call, and returns an empty memory reservation for the call.
   ///
   /// @param abort ends the call; runs on the connection's event loop
-  Slot openSlot(
+  Slot newCallReservation(
       Channel channel, Function<AsciiString, @Nullable CharSequence> headers, Runnable abort) {
     ClientConnection client = ClientConnection.of(channel);
     CharSequence token = client.findToken(headers);
@@ -130,7 +130,7 @@ public final class StreamBudget {
       channel
           .eventLoop()
           .execute(() -> {
-            if (!closed && !(anonymous && tryMoveToUser())) {
+            if (!closed && !(anonymous && tryChargeToUser())) {
               abort.run();
             }
           });
@@ -139,7 +139,7 @@ public final class StreamBudget {
     /// Charges an anonymous call to its user, if the user is known by now. The client may have
     /// logged in since the call began, or this member may have applied the login that issued its
     /// token.
-    private boolean tryMoveToUser() {
+    private boolean tryChargeToUser() {
       ClientConnection client = ClientConnection.of(channel);
       client.identifyUser(token);
       Holder holder = client.origin().holder();

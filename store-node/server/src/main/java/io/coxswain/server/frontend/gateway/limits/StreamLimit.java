@@ -102,7 +102,7 @@ public final class StreamLimit extends Http2FrameListenerDecorator {
     StreamBudget.Slot slot =
         connections
             .streamBudget()
-            .openSlot(
+            .newCallReservation(
                 context.channel(),
                 headers::get,
                 () -> StreamResets.reset(h2, context, streamId, Http2Error.INTERNAL_ERROR));

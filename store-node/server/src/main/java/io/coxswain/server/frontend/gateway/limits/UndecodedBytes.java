@@ -73,10 +73,10 @@ public final class UndecodedBytes implements InboundBudget.Sender {
     if (undecoded + fragments > FREE_BYTES && connection.isOpen()) {
       if (arrival == null) {
         arrival =
-            inbound.begin(
+            inbound.beginRequest(
                 ClientConnection.of(connection).origin().holder(), BYTES_HELD_PER_BYTE, this);
       }
-      arrival.recordPartial(undecoded + fragments, InboundBudget.WINDOW_BYTES);
+      arrival.recordReceivedBytes(undecoded + fragments, InboundBudget.WINDOW_BYTES);
     } else {
       release();
     }

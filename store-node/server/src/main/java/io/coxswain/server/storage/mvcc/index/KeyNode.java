@@ -1,7 +1,7 @@
 package io.coxswain.server.storage.mvcc.index;
 
 /// A node of the [KeyTree].
-sealed interface KeyNode permits Leaf, Inner {
+sealed interface KeyNode permits LeafNode, InnerNode {
   /// Returns the number of keys in this subtree.
   int keyCount();
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// creates new trees that share all unchanged nodes with this one, so a reader can keep a tree as a
 /// consistent snapshot without locks.
 ///
-/// A put copies one leaf (about 2 KB) and, once per batch, the inner nodes above it. See [Leaf] for
+/// A put copies one leaf (about 2 KB) and, once per batch, the inner nodes above it. See [LeafNode] for
 /// the memory per key.
 public final class KeyTree {
   static final int LEAF_KEYS_MAX = 32;
@@ -19,7 +19,7 @@ public final class KeyTree {
   /// A leaf that grows above this is split even if it holds few keys: copying it would cost too much.
   static final int LEAF_BYTES_MAX = 8192;
 
-  static final KeyTree EMPTY = new KeyTree(Leaf.EMPTY);
+  static final KeyTree EMPTY = new KeyTree(LeafNode.EMPTY);
 
   private final KeyNode root;
 
@@ -41,10 +41,10 @@ public final class KeyTree {
 
   static @Nullable KeyMeta find(KeyNode root, byte[] key) {
     KeyNode node = root;
-    while (node instanceof Inner inner) {
-      node = inner.child(inner.childFor(key));
+    while (node instanceof InnerNode inner) {
+      node = inner.child(inner.childIndexFor(key));
     }
-    Leaf leaf = (Leaf) node;
+    LeafNode leaf = (LeafNode) node;
     int position = leaf.find(key);
     return position < 0 ? null : leaf.meta(position);
   }
@@ -53,19 +53,19 @@ public final class KeyTree {
   int rank(byte[] key) {
     int rank = 0;
     KeyNode node = root;
-    while (node instanceof Inner inner) {
-      int child = inner.childFor(key);
-      rank += inner.keysBefore(child);
+    while (node instanceof InnerNode inner) {
+      int child = inner.childIndexFor(key);
+      rank += inner.keyCountBefore(child);
       node = inner.child(child);
     }
-    int position = ((Leaf) node).find(key);
+    int position = ((LeafNode) node).find(key);
     return rank + (position < 0 ? -position - 1 : position);
   }
 
   /// Returns the number of keys in a range.
   public int count(KeyRange span) {
-    int below = rank(span.fromBytes());
-    byte @Nullable [] to = span.toBytes();
+    int below = rank(span.startKeyBytes());
+    byte @Nullable [] to = span.endKeyBytes();
     int upTo = to == null ? size() : rank(to);
     return Math.max(0, upTo - below);
   }
@@ -78,30 +78,30 @@ public final class KeyTree {
   /// A cursor over the keys of a range.
   public static final class Walk {
     private final byte @Nullable [] to;
-    private final Inner[] path;
+    private final InnerNode[] path;
     private final int[] positions;
     private int depth;
-    private Leaf leaf = Leaf.EMPTY;
+    private LeafNode leaf = LeafNode.EMPTY;
     private int position;
     private byte[] key = {};
 
     private Walk(KeyNode root, KeyRange span) {
-      byte[] from = span.fromBytes();
-      to = span.toBytes();
+      byte[] from = span.startKeyBytes();
+      to = span.endKeyBytes();
       int height = 0;
-      for (KeyNode node = root; node instanceof Inner inner; node = inner.child(0)) {
+      for (KeyNode node = root; node instanceof InnerNode inner; node = inner.child(0)) {
         height++;
       }
-      path = new Inner[height];
+      path = new InnerNode[height];
       positions = new int[height];
       KeyNode node = root;
-      while (node instanceof Inner inner) {
-        int child = inner.childFor(from);
+      while (node instanceof InnerNode inner) {
+        int child = inner.childIndexFor(from);
         path[depth] = inner;
         positions[depth++] = child;
         node = inner.child(child);
       }
-      leaf = (Leaf) node;
+      leaf = (LeafNode) node;
       int found = leaf.find(from);
       position = (found < 0 ? -found - 1 : found) - 1;
     }
@@ -133,12 +133,12 @@ public final class KeyTree {
         return false;
       }
       KeyNode node = path[level].child(++positions[level]);
-      while (node instanceof Inner inner) {
+      while (node instanceof InnerNode inner) {
         path[++level] = inner;
         positions[level] = 0;
         node = inner.child(0);
       }
-      leaf = (Leaf) node;
+      leaf = (LeafNode) node;
       position = 0;
       return true;
     }

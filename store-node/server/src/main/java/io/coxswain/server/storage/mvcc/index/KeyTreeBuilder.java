@@ -8,20 +8,20 @@ public final class KeyTreeBuilder {
   /// Nodes are not filled completely, so that the first puts do not split every node.
   private static final int LEAF_KEYS = KeyTree.LEAF_KEYS_MAX * 7 / 8;
 
-  private static final int CHILDREN = Inner.CHILDREN_MAX * 7 / 8;
+  private static final int CHILDREN = InnerNode.CHILDREN_MAX * 7 / 8;
 
   private final List<KeyNode> leaves = new ArrayList<>();
   private final List<byte[]> separators = new ArrayList<>();
   private final List<byte[]> keys = new ArrayList<>();
   private final List<KeyMeta> metas = new ArrayList<>();
-  private final Inner.EditorToken mark = new Inner.EditorToken();
+  private final InnerNode.EditorToken mark = new InnerNode.EditorToken();
   private int pendingBytes;
   private byte[] lastKey = {};
 
   public void append(byte[] key, KeyMeta meta) {
     if (keys.size() == LEAF_KEYS
         || (pendingBytes > KeyTree.LEAF_BYTES_MAX / 2 && !keys.isEmpty())) {
-      closeLeaf();
+      finishLeaf();
     }
     keys.add(key);
     metas.add(meta);
@@ -30,7 +30,7 @@ public final class KeyTreeBuilder {
 
   public KeyTree build() {
     if (!keys.isEmpty()) {
-      closeLeaf();
+      finishLeaf();
     }
     if (leaves.isEmpty()) {
       return KeyTree.EMPTY;
@@ -42,7 +42,7 @@ public final class KeyTreeBuilder {
       List<byte[]> boundsAbove = new ArrayList<>();
       for (int from = 0; from < level.size(); from += CHILDREN) {
         int to = Math.min(level.size(), from + CHILDREN);
-        Inner inner = new Inner(mark);
+        InnerNode inner = new InnerNode(mark);
         for (int i = from; i < to; i++) {
           inner.append(bounds.get(i), level.get(i));
         }
@@ -55,14 +55,14 @@ public final class KeyTreeBuilder {
     return new KeyTree(level.getFirst());
   }
 
-  private void closeLeaf() {
+  private void finishLeaf() {
     byte[] first = keys.getFirst();
-    Leaf.Packer packer = new Leaf.Packer(first, keys.getLast());
+    LeafNode.Packer packer = new LeafNode.Packer(first, keys.getLast());
     for (int i = 0; i < keys.size(); i++) {
       packer.add(keys.get(i), metas.get(i));
     }
     separators.add(
-        leaves.isEmpty() ? Inner.NO_SEPARATOR : KeyTreeEditor.separatorBetween(lastKey, first));
+        leaves.isEmpty() ? InnerNode.NO_SEPARATOR : KeyTreeEditor.separatorBetween(lastKey, first));
     leaves.add(packer.pack());
     lastKey = keys.getLast();
     keys.clear();

@@ -11,14 +11,14 @@ public final class KeyTreeEditor {
   private static final int LEAF_KEYS_LOW = KeyTree.LEAF_KEYS_MAX / 4;
 
   private static final int LEAF_KEYS_JOINED = KeyTree.LEAF_KEYS_MAX * 3 / 4;
-  private static final int CHILDREN_LOW = Inner.CHILDREN_MAX / 4;
-  private static final int CHILDREN_JOINED = Inner.CHILDREN_MAX * 3 / 4;
+  private static final int CHILDREN_LOW = InnerNode.CHILDREN_MAX / 4;
+  private static final int CHILDREN_JOINED = InnerNode.CHILDREN_MAX * 3 / 4;
 
   /// Longer separators are not stored, because they would use as much memory as the keys.
   private static final int SEPARATOR_BYTES_MAX = 512;
 
   private KeyNode root;
-  private Inner.EditorToken owner = new Inner.EditorToken();
+  private InnerNode.EditorToken owner = new InnerNode.EditorToken();
 
   public KeyTreeEditor(KeyTree tree) {
     root = tree.root();
@@ -26,7 +26,7 @@ public final class KeyTreeEditor {
 
   /// Returns an immutable snapshot of the tree.
   public KeyTree snapshot() {
-    owner = new Inner.EditorToken();
+    owner = new InnerNode.EditorToken();
     return new KeyTree(root);
   }
 
@@ -44,7 +44,7 @@ public final class KeyTreeEditor {
     Changed changed = put(root, key, meta);
     root = changed.node;
     if (changed.right != null) {
-      Inner above = new Inner(owner);
+      InnerNode above = new InnerNode(owner);
       above.appendFirst(changed.node);
       above.append(changed.separator, changed.right);
       root = above;
@@ -57,40 +57,40 @@ public final class KeyTreeEditor {
       return;
     }
     KeyNode left = remove(root, key);
-    while (left instanceof Inner inner && inner.size() == 1) {
+    while (left instanceof InnerNode inner && inner.size() == 1) {
       left = inner.child(0);
     }
-    root = left instanceof Inner inner && inner.size() == 0 ? Leaf.EMPTY : left;
+    root = left instanceof InnerNode inner && inner.size() == 0 ? LeafNode.EMPTY : left;
   }
 
   private Changed put(KeyNode node, byte[] key, KeyMeta meta) {
     return switch (node) {
-      case Leaf leaf -> putIntoLeaf(leaf, key, meta);
-      case Inner inner -> putIntoSubtree(inner.mutableFor(owner), key, meta);
+      case LeafNode leaf -> putIntoLeaf(leaf, key, meta);
+      case InnerNode inner -> putIntoSubtree(inner.mutableFor(owner), key, meta);
     };
   }
 
-  private Changed putIntoSubtree(Inner inner, byte[] key, KeyMeta meta) {
-    int position = inner.childFor(key);
+  private Changed putIntoSubtree(InnerNode inner, byte[] key, KeyMeta meta) {
+    int position = inner.childIndexFor(key);
     Changed below = put(inner.child(position), key, meta);
     inner.replace(position, below.node);
     if (below.right != null) {
       inner.insert(position + 1, below.separator, below.right);
     }
-    if (inner.size() <= Inner.CHILDREN_MAX) {
+    if (inner.size() <= InnerNode.CHILDREN_MAX) {
       return new Changed(inner);
     }
-    Inner right = inner.splitUpperHalf();
+    InnerNode right = inner.splitUpperHalf();
     return new Changed(inner, right.separator(0), right);
   }
 
-  private static Changed putIntoLeaf(Leaf leaf, byte[] key, KeyMeta meta) {
+  private static Changed putIntoLeaf(LeafNode leaf, byte[] key, KeyMeta meta) {
     int found = leaf.find(key);
     if (found >= 0) {
       return new Changed(leaf.withReplaced(found, key, meta));
     }
     int position = -found - 1;
-    Leaf grown = leaf.withInserted(position, key, meta);
+    LeafNode grown = leaf.withInserted(position, key, meta);
     boolean fits =
         grown.keyCount() <= KeyTree.LEAF_KEYS_MAX
             && (grown.sizeBytes() <= KeyTree.LEAF_BYTES_MAX || grown.keyCount() == 1);
@@ -100,20 +100,20 @@ public final class KeyTreeEditor {
     // On an append, keep the left leaf full. Otherwise ascending keys would leave every leaf half
     // empty.
     int middle = position == leaf.keyCount() ? leaf.keyCount() : grown.keyCount() / 2;
-    Leaf left = grown.slice(0, middle);
-    Leaf right = grown.slice(middle, grown.keyCount());
+    LeafNode left = grown.slice(0, middle);
+    LeafNode right = grown.slice(middle, grown.keyCount());
     return new Changed(left, separatorBetween(left.key(left.keyCount() - 1), right.key(0)), right);
   }
 
   private KeyNode remove(KeyNode node, byte[] key) {
     return switch (node) {
-      case Leaf leaf -> leaf.withRemoved(leaf.find(key));
-      case Inner inner -> removeFromSubtree(inner.mutableFor(owner), key);
+      case LeafNode leaf -> leaf.withRemoved(leaf.find(key));
+      case InnerNode inner -> removeFromSubtree(inner.mutableFor(owner), key);
     };
   }
 
-  private Inner removeFromSubtree(Inner inner, byte[] key) {
-    int position = inner.childFor(key);
+  private InnerNode removeFromSubtree(InnerNode inner, byte[] key) {
+    int position = inner.childIndexFor(key);
     KeyNode below = remove(inner.child(position), key);
     if (below.keyCount() == 0) {
       inner.remove(position);
@@ -128,12 +128,12 @@ public final class KeyTreeEditor {
 
   private static boolean isUnderfull(KeyNode node) {
     return switch (node) {
-      case Leaf leaf -> leaf.keyCount() < LEAF_KEYS_LOW;
-      case Inner inner -> inner.size() < CHILDREN_LOW;
+      case LeafNode leaf -> leaf.keyCount() < LEAF_KEYS_LOW;
+      case InnerNode inner -> inner.size() < CHILDREN_LOW;
     };
   }
 
-  private boolean mergeWithRightSibling(Inner parent, int position) {
+  private boolean mergeWithRightSibling(InnerNode parent, int position) {
     if (position + 1 >= parent.size()) {
       return false;
     }
@@ -148,17 +148,17 @@ public final class KeyTreeEditor {
   }
 
   private @Nullable KeyNode tryMerge(KeyNode left, byte[] separator, KeyNode right) {
-    if (left instanceof Leaf leftLeaf && right instanceof Leaf rightLeaf) {
+    if (left instanceof LeafNode leftLeaf && right instanceof LeafNode rightLeaf) {
       boolean fits =
           leftLeaf.keyCount() + rightLeaf.keyCount() <= LEAF_KEYS_JOINED
               && leftLeaf.sizeBytes() + rightLeaf.sizeBytes() <= KeyTree.LEAF_BYTES_MAX / 2;
       return fits ? leftLeaf.concat(rightLeaf) : null;
     }
-    if (left instanceof Inner leftInner && right instanceof Inner rightInner) {
+    if (left instanceof InnerNode leftInner && right instanceof InnerNode rightInner) {
       if (leftInner.size() + rightInner.size() > CHILDREN_JOINED) {
         return null;
       }
-      Inner joined = leftInner.mutableFor(owner);
+      InnerNode joined = leftInner.mutableFor(owner);
       joined.append(separator, rightInner);
       return joined;
     }
@@ -166,10 +166,10 @@ public final class KeyTreeEditor {
   }
 
   /// Returns the shortest key that is greater than `left` and not greater than `right`, or
-  /// [Inner#NO_SEPARATOR] if that key is too long.
+  /// [InnerNode#NO_SEPARATOR] if that key is too long.
   static byte[] separatorBetween(byte[] left, byte[] right) {
     int length = Arrays.mismatch(left, right) + 1;
-    return length > SEPARATOR_BYTES_MAX ? Inner.NO_SEPARATOR : Arrays.copyOf(right, length);
+    return length > SEPARATOR_BYTES_MAX ? InnerNode.NO_SEPARATOR : Arrays.copyOf(right, length);
   }
 
   /// A modified node and, if it was split, its new right sibling.

@@ -46,7 +46,7 @@ class ResponseBudgetTest {
   @Test
   void smallAnswersDoNotWaitForLargeOnes() {
     take(large.bytesMax()).join();
-    assertThat(budget.smallResponseQueue().isFull(newClient())).isFalse();
+    assertThat(budget.smallResponseQueue().mustWait(newClient())).isFalse();
     assertThat(budget.smallResponseQueue().reserve(newClient(), 1, false, () -> {})).isCompleted();
   }
 
@@ -131,7 +131,7 @@ class ResponseBudgetTest {
   /// Its client can't read it yet.
   @Test
   void anAnswerThatIsBeingMadeIsNotTakenBack() {
-    take(large.bytesMax()).join().markBuilding();
+    take(large.bytesMax()).join().suspendStallTimeout();
     CompletableFuture<ResponseBudget.Grant> waiting = take(1);
     pass(Duration.ofSeconds(40));
     assertThat(resets).hasValue(0);
@@ -145,8 +145,8 @@ class ResponseBudgetTest {
       var _ = take(flood, ResponseBudget.SMALL_BYTES_MAX);
     }
 
-    assertThat(large.isFull(flood)).isTrue();
-    assertThat(large.isFull(Holder.user("quiet"))).isFalse();
+    assertThat(large.mustWait(flood)).isTrue();
+    assertThat(large.mustWait(Holder.user("quiet"))).isFalse();
     assertThat(take(Holder.user("quiet"), 2 << 20)).isCompleted();
   }
 

@@ -22,8 +22,8 @@ class TxnCostTest {
     TxnRequest.Builder txn = TxnRequest.newBuilder();
     txn.addCompareBuilder().setKey(ZERO).setRangeEnd(ZERO);
 
-    assertThat(cost.responseBytes(txn.build(), 0)).isZero();
-    assertThatThrownBy(() -> cost.responseBytes(txn.build(), ReadCost.TXN_NANOS / 2))
+    assertThat(cost.estimateResponseBytes(txn.build(), 0)).isZero();
+    assertThatThrownBy(() -> cost.estimateResponseBytes(txn.build(), ReadCost.TXN_NANOS / 2))
         .isInstanceOf(KvReads.ReadCostExceeded.class);
   }
 }

@@ -68,7 +68,7 @@ class InboundBudgetTest {
   void whoStopsSendingLosesItsTurnToThoseWhoWait() {
     List<Client> five = begin(5, "c");
     clock.advanceSeconds(2);
-    five.getFirst().request.recordPartial(2L * FIRST, MIB);
+    five.getFirst().request.recordReceivedBytes(2L * FIRST, MIB);
     clock.advanceSeconds(2);
     inbound.tick();
     assertThat(five)
@@ -90,7 +90,7 @@ class InboundBudgetTest {
     List<Client> five = begin(5, "c");
     for (int second = 0; second < 10; second++) {
       clock.advanceSeconds(1);
-      five.subList(0, 4).forEach(client -> client.request.recordPartial(FIRST, MIB));
+      five.subList(0, 4).forEach(client -> client.request.recordReceivedBytes(FIRST, MIB));
       inbound.tick();
     }
     assertThat(five.get(4).heard).isEqualTo("paused refused");
@@ -163,7 +163,7 @@ class InboundBudgetTest {
   void messagesOfOneStreamComeOneAfterTheOther() {
     Client stream = beginOne("c", MIB);
     stream.request.markComplete(PUT);
-    stream.request.recordPartial(FIRST, MIB);
+    stream.request.recordReceivedBytes(FIRST, MIB);
     assertThat(stream.heard).isEqualTo("resumed resumed");
     assertThat(memory.used(Share.REQUESTS)).isEqualTo(2L * MIB);
   }
@@ -185,7 +185,7 @@ class InboundBudgetTest {
 
     for (int second = 0; second < 3; second++) {
       clock.advanceSeconds(1);
-      slow.forEach(client -> client.request.recordPartial(FIRST, MIB));
+      slow.forEach(client -> client.request.recordReceivedBytes(FIRST, MIB));
       inbound.tick();
     }
 
@@ -205,7 +205,7 @@ class InboundBudgetTest {
   private Client beginOne(String connection, long bytes) {
     Client client = new Client(connection);
     clients.add(client);
-    client.request.recordPartial(FIRST, bytes);
+    client.request.recordReceivedBytes(FIRST, bytes);
     return client;
   }
 
@@ -226,7 +226,7 @@ class InboundBudgetTest {
     private String heard = "";
 
     Client(String connection) {
-      request = inbound.begin(Holder.user(connection), 2, this);
+      request = inbound.beginRequest(Holder.user(connection), 2, this);
     }
 
     @Override

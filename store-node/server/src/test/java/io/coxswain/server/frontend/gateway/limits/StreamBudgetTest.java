@@ -45,7 +45,7 @@ class StreamBudgetTest implements Users {
   @Test
   void anonymousStreamsAreFewAndShortLived() {
     assertThat(open("forged", 100)).isTrue();
-    budget.openSlot(channel, _ -> null, () -> aborted.add("closed")).close();
+    budget.newCallReservation(channel, _ -> null, () -> aborted.add("closed")).close();
     assertThat(open("forged", 1)).isFalse();
 
     pass(14);
@@ -97,7 +97,8 @@ class StreamBudgetTest implements Users {
   }
 
   private boolean open(String token, long bytes) {
-    StreamBudget.Slot slot = budget.openSlot(channel, _ -> token, () -> aborted.add(token));
+    StreamBudget.Slot slot =
+        budget.newCallReservation(channel, _ -> token, () -> aborted.add(token));
     boolean admitted = slot.tryGrow(bytes);
     if (!admitted) {
       slot.close();

@@ -252,8 +252,8 @@ class KeyTreeTest {
 
   private static int leaves(KeyNode node) {
     return switch (node) {
-      case Leaf _ -> 1;
-      case Inner inner -> {
+      case LeafNode _ -> 1;
+      case InnerNode inner -> {
         int sum = 0;
         for (int i = 0; i < inner.size(); i++) {
           sum += leaves(inner.child(i));
@@ -266,8 +266,8 @@ class KeyTreeTest {
   private static long packedBytes(KeyNode node) {
     int objects = 24 + 16 + 16; // leaf, its bytes, its positions
     return switch (node) {
-      case Leaf leaf -> objects + leaf.sizeBytes() + 4L * (leaf.keyCount() + 1);
-      case Inner inner -> {
+      case LeafNode leaf -> objects + leaf.sizeBytes() + 4L * (leaf.keyCount() + 1);
+      case InnerNode inner -> {
         long sum = 64;
         for (int i = 0; i < inner.size(); i++) {
           sum += packedBytes(inner.child(i)) + 16 + inner.separator(i).length + 3 * 4;

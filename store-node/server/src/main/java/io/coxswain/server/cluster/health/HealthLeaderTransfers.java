@@ -1,0 +1,89 @@
+package io.coxswain.server.cluster.health;
+
+import io.coxswain.api.telemetry.Health.Sickness;
+import io.coxswain.diagnosis.health.Connectivity;
+import io.coxswain.diagnosis.health.LeadershipRule;
+import io.coxswain.raft.Input;
+import io.coxswain.raft.MemberId;
+import io.coxswain.raft.RaftStatus;
+import io.coxswain.raft.RoleKind;
+import io.coxswain.server.base.lane.Mailbox;
+import io.coxswain.server.cluster.consensus.ConsensusEvent;
+import io.coxswain.server.statemachine.contract.Membership.Member;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Transfers leadership or steps down when [LeadershipRule] tells this leader to. Confined to the
+/// lane of [HealthMonitor].
+final class HealthLeaderTransfers {
+
+  private static final Logger LOG = LoggerFactory.getLogger(HealthLeaderTransfers.class);
+
+  /// The number of health checks between two leader transfer attempts. The interval is many
+  /// election timeouts long, because each failed transfer blocks writes for one election timeout.
+  private static final int RETRY_CHECKS = 20 * HealthMonitor.CHECKS_PER_DEADLINE;
+
+  private final Mailbox<ConsensusEvent> consensus;
+  private boolean moveWantedInLastCheck;
+  private int checksUntilRetry;
+
+  HealthLeaderTransfers(Mailbox<ConsensusEvent> consensus) {
+    this.consensus = consensus;
+  }
+
+  /// Moves leadership if [LeadershipRule] asks for it in two consecutive checks. One check is not
+  /// enough, because the members' reports arrive at different times. Call this once per check.
+  void moveLeadershipIfNeeded(
+      RaftStatus status, Connectivity cluster, Sickness sickness, List<Member> members) {
+    boolean leads = status.role() == RoleKind.LEADER;
+    checksUntilRetry = leads ? Math.max(0, checksUntilRetry - 1) : 0;
+    Optional<LeadershipRule.Move> move =
+        leads
+            ? LeadershipRule.chooseTransfer(cluster, sickness, successorCandidates(status, members))
+            : Optional.empty();
+    if (moveWantedInLastCheck) {
+      move.ifPresent(confirmed -> transferOrStepDown(status, confirmed));
+    }
+    moveWantedInLastCheck = move.isPresent();
+  }
+
+  private void transferOrStepDown(RaftStatus status, LeadershipRule.Move move) {
+    boolean stepsDown = move.reason() == LeadershipRule.Reason.NO_QUORUM;
+    if (!stepsDown && (checksUntilRetry > 0 || status.transferee() != MemberId.NONE)) {
+      return;
+    }
+    checksUntilRetry = RETRY_CHECKS;
+    consensus.offerUrgent(
+        stepsDown
+            ? new ConsensusEvent.Feed(new Input.StepDown(move.successor()))
+            : new ConsensusEvent.Transfer(move.successor(), new CompletableFuture<>()));
+    LOG.atWarn()
+        .addKeyValue("member", MemberId.format(move.successor()))
+        .addKeyValue("reason", describe(move.reason()))
+        .log("transferring leadership to a healthier voter");
+  }
+
+  private static String describe(LeadershipRule.Reason reason) {
+    return switch (reason) {
+      case NO_QUORUM -> "the entries of this member reach no quorum";
+      case SICK -> "this member does not persist or apply committed entries";
+      case BETTER_CONNECTED -> "that voter reaches more voters than this member";
+    };
+  }
+
+  private static List<LeadershipRule.Candidate> successorCandidates(
+      RaftStatus status, List<Member> members) {
+    List<LeadershipRule.Candidate> candidates = new ArrayList<>();
+    for (Member member : members) {
+      RaftStatus.PeerProgress peer = status.progress().get(member.id());
+      if (peer != null && !peer.learner() && !member.isTieBreaker()) {
+        candidates.add(new LeadershipRule.Candidate(member.id(), peer.match(), peer.rankedLast()));
+      }
+    }
+    return candidates;
+  }
+}

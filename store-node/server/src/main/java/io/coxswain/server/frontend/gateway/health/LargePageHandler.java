@@ -1,0 +1,52 @@
+package io.coxswain.server.frontend.gateway.health;
+
+import io.coxswain.server.frontend.api.response.ResponsePermit;
+import io.coxswain.server.frontend.gateway.http.Exchange;
+import io.coxswain.server.frontend.gateway.http.Handler;
+import io.coxswain.server.frontend.gateway.http.HttpReply;
+import io.coxswain.server.limits.memory.Holder;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/// Serves a large page within the response budget, because many clients that request it without
+/// reading it could exhaust memory. The page is rendered once memory is granted, and the memory is
+/// released when the client has read it.
+///
+/// @param bytes the estimated memory for the page
+public record LargePageHandler(Permits permits, long bytes, Supplier<HttpReply> text)
+    implements Handler {
+  /// Grants memory for responses.
+  @FunctionalInterface
+  public interface Permits {
+    /// @param onStall aborts the response if the client does not read it
+    /// @return a future that fails if the memory is not granted in time
+    CompletableFuture<ResponsePermit> acquire(Holder holder, long bytes, Runnable onStall);
+  }
+
+  @Override
+  public void handle(Exchange exchange) {
+    var _ =
+        permits
+            .acquire(exchange.origin().holder(), bytes, exchange::abort)
+            .whenComplete((permit, refused) ->
+                exchange.runOnLoop(() -> {
+                  if (refused == null) {
+                    send(exchange, permit);
+                  } else {
+                    exchange.respond(HttpReply.tooManyRequests());
+                  }
+                }));
+  }
+
+  private void send(Exchange exchange, ResponsePermit permit) {
+    exchange.onFinish(permit::release);
+    HttpReply page = text.get();
+    if (exchange.call().method().equals("HEAD")) {
+      exchange.respond(page);
+      return;
+    }
+    exchange.beginResponse(page.status(), page.headers());
+    exchange.sendChunks(
+        Exchange.splitIntoSlices(page.body()), permit::recordProgress, exchange::endResponse);
+  }
+}

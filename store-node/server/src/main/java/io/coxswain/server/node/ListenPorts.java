@@ -1,0 +1,100 @@
+package io.coxswain.server.node;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
+import io.coxswain.server.base.fault.FaultCode;
+import io.coxswain.server.base.fault.StoreFault;
+import io.coxswain.server.base.platform.Sockets;
+import io.coxswain.server.base.tls.PortSecurity;
+import io.coxswain.server.base.tls.TlsContexts;
+import io.coxswain.server.base.world.Endpoint;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.net.URI;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/// Opens the ports that a member listens on.
+final class ListenPorts {
+  private ListenPorts() {}
+
+  /// Opens a port at an address.
+  interface PortOpener<T> {
+    T open(SocketAddress address, PortSecurity security) throws IOException;
+  }
+
+  /// Opens a port for each URL. An http URL and an https URL with the same address share one port.
+  ///
+  /// @param flag the flag that specified the URLs, for error messages
+  /// @param tls the TLS contexts for https URLs
+  /// @param onOpened called with each opened port and its security settings
+  static <T> void openAll(
+      List<URI> urls,
+      String flag,
+      Optional<TlsContexts> tls,
+      PortOpener<T> opener,
+      BiConsumer<T, PortSecurity> onOpened) {
+    Map<String, List<URI>> byAddress =
+        urls.stream()
+            .collect(
+                groupingBy(
+                    url ->
+                        Endpoint.socketFile(url)
+                            .map(file -> "unix:" + file)
+                            .orElseGet(url::getRawAuthority),
+                    LinkedHashMap::new,
+                    toList()));
+    byAddress
+        .values()
+        .forEach(same -> {
+          PortSecurity security =
+              new PortSecurity(
+                  same.stream().anyMatch(Endpoint::isTls) ? tls : Optional.empty(),
+                  !same.stream().allMatch(Endpoint::isTls));
+          onOpened.accept(openPort(same.getFirst(), flag, security, opener), security);
+        });
+  }
+
+  /// Opens the port of a URL.
+  ///
+  /// @param flag the flag that specified the URL, for error messages
+  /// @throws StoreFault `ADDRESS_UNUSABLE` if the address cannot be bound
+  private static <T> T openPort(URI url, String flag, PortSecurity security, PortOpener<T> opener) {
+
+    try {
+      return opener.open(address(url), security);
+    } catch (IOException refused) {
+      throw new StoreFault(
+          FaultCode.ADDRESS_UNUSABLE,
+          "This member cannot listen on " + url,
+          rootCauseMessage(refused),
+          "Stop the process that uses the address, or set " + flag + " to another address.",
+          refused);
+    }
+  }
+
+  private static SocketAddress address(URI url) throws IOException {
+    Optional<String> file = Endpoint.socketFile(url);
+    if (file.isPresent()) {
+      return Sockets.unusedUnixSocket(file.get());
+    }
+    Endpoint wanted =
+        Endpoint.of(url)
+            .orElseThrow(() -> new IllegalArgumentException("no address to listen on in " + url));
+    return new InetSocketAddress(wanted.host(), wanted.port());
+  }
+
+  private static String rootCauseMessage(Throwable failure) {
+    Throwable root = failure;
+    while (root.getCause() != null) {
+      root = root.getCause();
+    }
+    String text = String.valueOf(root.getMessage());
+    return text.contains("in use") ? "the address is already in use" : text;
+  }
+}
