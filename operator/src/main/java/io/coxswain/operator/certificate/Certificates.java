@@ -271,8 +271,12 @@ public final class Certificates {
   private boolean canKeep(
       KeyedCertificate existing, ManagedCa signer, CertificateTemplate template) {
     Instant now = view.now();
-    if (!signer.trustsIssuerOf(existing.certificate())
-        || !template.matches(existing.certificate())) {
+    boolean matches = template.matches(existing.certificate());
+    // A new address of the client Service waits for the trust delay, because clients that lack the
+    // new CA would reject the members at every address.
+    boolean canWait =
+        template.usages().equals(Set.of(Usage.SERVER)) && !signer.hasSigned(existing.certificate());
+    if (!signer.trustsIssuerOf(existing.certificate()) || !(matches || canWait)) {
       return false;
     }
     boolean fresh =

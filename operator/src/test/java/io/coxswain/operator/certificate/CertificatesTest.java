@@ -10,6 +10,7 @@ import io.coxswain.crd.v1alpha1.TlsSpecBuilder;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.view.SecretView;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -121,6 +122,26 @@ class CertificatesTest {
     cluster.advance(DAY.multipliedBy(8).toMillis());
     renew();
     assertThat(secret("config-client-tls").trustedCas()).as("the old one is forgotten").hasSize(1);
+  }
+
+  @Test
+  void aNewHostWaitsUntilClientsTrustTheNewCa() {
+    renew();
+    cluster.advance(DAY.toMillis());
+    cluster.secrets.remove("config-ca");
+    renew();
+    var before = shown("config-server-tls");
+    assertThat(Handshakes.shown(withNewHost(), "config-server-tls")).isEqualTo(before);
+    cluster.advance(DAY.multipliedBy(8).toMillis());
+    renew();
+    assertThat(Handshakes.shown(withNewHost(), "config-server-tls"))
+        .isNotEqualTo(shown("config-server-tls"));
+  }
+
+  private SortedMap<String, SecretView> withNewHost() {
+    var view = ModelViews.of(cluster);
+    TlsSpec tls = Serialization.unmarshal("hosts: [lb.test]", TlsSpec.class);
+    return Certificates.desiredSecrets(view.withSpec(view.spec().withTls(tls)));
   }
 
   @Test

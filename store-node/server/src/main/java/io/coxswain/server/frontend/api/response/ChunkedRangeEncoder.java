@@ -146,9 +146,8 @@ final class ChunkedRangeEncoder implements ChunkedCall.ChunkedMessage {
         before
             .reserveNextChunk(lastBytes) // The next chunk will be about the same size.
             .thenAccept(next -> {
-              next
-                  .suspendStallTimeout(); // Waiting for the event loop does not count as a client
-                                          // stall.
+              next.suspendStallTimeout(); // Waiting for the event loop does not count as a client
+              // stall.
               loop.execute(() -> {
                 grant = next;
                 if (ended) {
