@@ -4,6 +4,7 @@ import io.coxswain.crd.v1alpha1.AuthSpec;
 import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.tenant.TenantPlan;
 import io.coxswain.operator.user.InheritedUsers;
+import io.coxswain.operator.user.ProvidedPasswords;
 import io.coxswain.operator.view.ClusterView;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,7 @@ public final class SpecDifferences {
   /// Describes how the spec differs from the replicated users and limits; empty if no difference is
   /// known.
   public static Optional<String> describe(ClusterView view) {
-    List<String> differences = new ArrayList<>();
+    List<String> differences = new ArrayList<>(ProvidedPasswords.problems(view));
     AuthSpec auth = view.spec().auth();
     if (auth != null) {
       view.lastKnownAuth()
