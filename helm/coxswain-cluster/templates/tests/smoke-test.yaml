@@ -1,5 +1,8 @@
 {{- if .Values.test.enabled -}}
 {{- $image := .Values.spec.image | default dict -}}
+{{- /* Members have the command smoke-test from 0.4 on. */ -}}
+{{- $version := .Values.spec.version | default "" | toString -}}
+{{- if regexMatch "^v?0\\.[0-3]\\." $version }}{{ $version = "" }}{{ end -}}
 {{- $secret := include "coxswain-cluster.adminSecret" . -}}
 apiVersion: v1
 kind: Pod
@@ -28,7 +31,7 @@ spec:
     seccompProfile: {type: RuntimeDefault}
   containers:
     - name: smoke-test
-      image: {{ $image.repository | default .Values.test.repository }}:{{ .Values.test.tag | default .Chart.AppVersion }}
+      image: {{ $image.repository | default .Values.test.repository }}:{{ .Values.test.tag | default $version | default .Chart.AppVersion }}
       imagePullPolicy: {{ $image.pullPolicy | default "IfNotPresent" }}
       args:
         - smoke-test
