@@ -52,7 +52,7 @@ class TimingFollowsTheNetworkTest {
         // On a busy machine, stalls can decide the timeout instead of the round trip.
         assertThat(after.reason())
             .startsWith("election timeout %d ms: ".formatted(after.electionMillis()))
-            .containsAnyOf("round trip from tempo-", "for up to");
+            .containsAnyOf("round trip from tempo-", "for up to", "a margin above");
         assertThat(load.stop().violations()).as(store::describe).isEmpty();
       }
     }

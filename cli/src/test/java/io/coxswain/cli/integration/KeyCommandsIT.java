@@ -169,8 +169,8 @@ class KeyCommandsIT {
   @Test
   void aUserOfAStoreClusterIsLimitedToItsPrefix(@TempDir Path directory) throws Exception {
     members.asRoot(auth -> auth.roleAdd(AuthRoleAddRequest.newBuilder().setName("t").build()));
-    members.enableAuthentication("secret");
     try (MockStoreCluster cluster = new MockStoreCluster(members)) {
+      members.enableAuthentication("secret");
       Permission prefix =
           Permission.newBuilder()
               .setPermType(Permission.Type.READWRITE)

@@ -7,6 +7,7 @@ import io.coxswain.crd.v1alpha1.TlsSpec;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
+import io.coxswain.operator.standby.SpecDifferences;
 import io.coxswain.operator.storeclient.AuthChange;
 import io.coxswain.operator.storeclient.AuthState;
 import io.coxswain.operator.user.UserPlan;
@@ -103,6 +104,8 @@ class ProvidedPasswordTest {
   void anUnusableSecretIsNamed() {
     world.run(40);
     assertThat(condition("Ready")).contains("False", "PasswordSecretUnusable", "mine is missing");
+    assertThat(SpecDifferences.describe(ModelViews.of(cluster)).orElseThrow())
+        .contains("mine is missing");
     provide("pass", "one");
     world.run(15);
     assertThat(condition("AuthReady")).contains("has no key password");
