@@ -30,30 +30,22 @@ public record ClientServiceSpec(
             "Service type: ClusterIP, NodePort or LoadBalancer. The last two expose the store"
                 + " outside Kubernetes; without spec.tls, anyone who can connect can read and write"
                 + " all keys. Default: ClusterIP.")
-        @Size(max = 16)
-        @Pattern("^(ClusterIP|NodePort|LoadBalancer)$")
-        @Nullable String type,
+        @Size(max = 16) @Pattern("^(ClusterIP|NodePort|LoadBalancer)$") @Nullable String type,
     @JsonPropertyDescription(
             "Additional annotations for the Service, such as load balancer settings.")
         @Nullable Map<String, String> annotations,
     @JsonPropertyDescription(
             "IP family policy of the Service: SingleStack, PreferDualStack or RequireDualStack."
                 + " Default: the Kubernetes default.")
-        @Size(max = 16)
-        @Pattern("^(SingleStack|PreferDualStack|RequireDualStack)$")
-        @Nullable String ipFamilyPolicy,
+        @Size(max = 16) @Pattern("^(SingleStack|PreferDualStack|RequireDualStack)$") @Nullable String ipFamilyPolicy,
     @JsonPropertyDescription(
             "IP families of the Service: IPv4, IPv6 or both. Default: the Kubernetes default.")
-        @Size(max = 2)
-        @Nullable List<@Size(max = 4) @Pattern("^IPv[46]$") String> ipFamilies,
+        @Size(max = 2) @Nullable List<@Size(max = 4) @Pattern("^IPv[46]$") String> ipFamilies,
     @JsonPropertyDescription(
             "Node port of a NodePort or LoadBalancer Service. Default: Kubernetes chooses one.")
-        @Min(1)
-        @Max(65535)
-        @Nullable Integer nodePort,
+        @Min(1) @Max(65535) @Nullable Integer nodePort,
     @JsonPropertyDescription("The CIDR ranges that may connect to the load balancer. Default: all.")
-        @Size(max = 64)
-        @ValidationRule(
+        @Size(max = 64) @ValidationRule(
             value = "self.all(item, item.matches('^[0-9a-fA-F:.]+/[0-9]{1,3}$'))",
             message = Messages.SOURCE_RANGES)
         @Nullable List<@Size(max = 49) String> loadBalancerSourceRanges,
@@ -61,8 +53,7 @@ public record ClientServiceSpec(
             "The addresses, as HOST:PORT, at which clients outside Kubernetes reach the Service."
                 + " They are added to each member's client URLs and to the server certificate. A"
                 + " change causes a rolling restart.")
-        @Size(max = 8)
-        @ValidationRule(
+        @Size(max = 8) @ValidationRule(
             value = "self.all(item, item.matches(r'" + TlsSpec.HOST_AND_PORT + "'))",
             message = Messages.ADVERTISED_ADDRESSES)
         @Nullable List<@Size(max = 259) String> advertisedAddresses)

@@ -14,19 +14,15 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @RecordBuilder
 public record ConnectionStatus(
-    @JsonPropertyDescription("URL of the client Service inside Kubernetes.") @Size(max = 256)
-        @Nullable String endpoint,
+    @JsonPropertyDescription("URL of the client Service inside Kubernetes.") @Size(max = 256) @Nullable String endpoint,
     @JsonPropertyDescription(
             "URLs for clients outside Kubernetes: the advertised addresses, then those of the load"
                 + " balancer.")
-        @Size(max = EXTERNAL_ENDPOINTS_MAX)
-        @Nullable List<@Size(max = 300) String> externalEndpoints,
+        @Size(max = EXTERNAL_ENDPOINTS_MAX) @Nullable List<@Size(max = 300) String> externalEndpoints,
     @JsonPropertyDescription(
             "The Secret that clients mount. Set with spec.tls and without spec.auth.")
-        @Size(max = 253)
-        @Nullable String clientSecretName,
-    @JsonPropertyDescription("The users whose Secrets exist, including root.") @Size(max = 65)
-        @Nullable List<User> users)
+        @Size(max = 253) @Nullable String clientSecretName,
+    @JsonPropertyDescription("The users whose Secrets exist, including root.") @Size(max = 65) @Nullable List<User> users)
     implements ConnectionStatusBuilder.With {
   /// The maximum length of `externalEndpoints`.
   public static final int EXTERNAL_ENDPOINTS_MAX = 64;
@@ -39,7 +35,6 @@ public record ConnectionStatus(
       @JsonPropertyDescription("User name in the spec.") @Required @Size(max = 40) String name,
       @JsonPropertyDescription("The Secret with the user's credentials and the endpoint.")
           @Required
-          @Size(max = 253)
-          String secretName)
+          @Size(max = 253) String secretName)
       implements ConnectionStatusUserBuilder.With {}
 }

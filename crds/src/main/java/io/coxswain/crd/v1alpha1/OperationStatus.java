@@ -33,8 +33,7 @@ public record OperationStatus(
       @JsonPropertyDescription("ID of the member to remove.") @Size(max = 16) String memberId,
       @JsonPropertyDescription(
               "UID of the PersistentVolumeClaim to delete afterwards. Absent if the PVC is kept.")
-          @Size(max = 64)
-          @Nullable String volumeUid)
+          @Size(max = 64) @Nullable String volumeUid)
       implements OperationStatusLeavingBuilder.With {}
 
   /// The attempts to add a member that failed because it did not catch up before the join deadline.

@@ -32,17 +32,14 @@ import org.jspecify.annotations.Nullable;
 public record SiteSpec(
     @JsonPropertyDescription("Name of this site, such as west. Immutable.")
         @Required
-        @Size(max = 63)
-        @Pattern(NAME)
-        String name,
+        @Size(max = 63) @Pattern(NAME) String name,
     @JsonPropertyDescription(
             "The URL at which the members and operators of all sites reach port 2380 of a member"
                 + " here, such as https://{member}.west.example.com:2380. {member} is the pod's"
                 + " name and {ordinal} its number. A running member gets a changed URL only after"
                 + " it has responded there.")
         @Required
-        @Size(max = 253)
-        @ValidationRule(
+        @Size(max = 253) @ValidationRule(
             value = "self.matches(r'" + PEER_URL + "')",
             message = Messages.SITE_PEER_URL_FORM)
         String peerURL,
@@ -55,9 +52,7 @@ public record SiteSpec(
             "A DNS name that the peer certificates of all sites contain; it need not resolve."
                 + " Default: NAME-peers.NAMESPACE.svc of this StoreCluster. A joining site uses the"
                 + " value of the first site. Immutable.")
-        @Size(max = 253)
-        @Pattern(CertificateSourceSpec.OBJECT_NAME)
-        @Nullable String peerCertificateName,
+        @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String peerCertificateName,
     @JsonPropertyDescription(
             "The running cluster to join. A StoreCluster with join never bootstraps a cluster of"
                 + " its own. kubectl coxswain add-site prints it.")
@@ -115,8 +110,7 @@ public record SiteSpec(
   public record Join(
       @JsonPropertyDescription("Peer URLs of members in other sites.")
           @Required
-          @Size(min = 1, max = 16)
-          @ValidationRule(
+          @Size(min = 1, max = 16) @ValidationRule(
               value = "self.all(item, item.matches(r'" + JOIN_URL + "'))",
               message = Messages.SITE_JOIN_ENDPOINTS)
           List<@Size(max = 253) String> endpoints,
@@ -124,9 +118,7 @@ public record SiteSpec(
               "A Secret with a peer certificate of another site: ca.crt, tls.crt and tls.key. The"
                   + " operator uses it until the other sites trust this site's own CA. Delete the"
                   + " Secret after the join.")
-          @Size(max = 253)
-          @Pattern(CertificateSourceSpec.OBJECT_NAME)
-          @Nullable String credentialsSecretName)
+          @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String credentialsSecretName)
       implements SiteSpecJoinBuilder.With {}
 
   /// The role, with the default filled in.

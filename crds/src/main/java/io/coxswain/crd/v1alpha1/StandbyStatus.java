@@ -25,8 +25,7 @@ public record StandbyStatus(
     @JsonPropertyDescription(
             "The users that spec.auth has listed since this cluster became the primary. The"
                 + " operator deletes no others.")
-        @Size(max = DECLARED_USERS_MAX)
-        @Nullable List<@Size(max = 253) String> declaredUsers)
+        @Size(max = DECLARED_USERS_MAX) @Nullable List<@Size(max = 253) String> declaredUsers)
     implements StandbyStatusBuilder.With {
 
   /// The maximum number of users recorded in the status. It exceeds the spec's limit, because users

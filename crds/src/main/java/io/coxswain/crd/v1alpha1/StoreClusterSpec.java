@@ -85,17 +85,13 @@ public record StoreClusterSpec(
                 + " up again. With site, it counts the members of this site and may be even.")
         @SpecReplicas
         @Default("3")
-        @Min(0)
-        @Max(9)
-        @Nullable Integer replicas,
+        @Min(0) @Max(9) @Nullable Integer replicas,
     @JsonPropertyDescription(
             "Store version, which is also the image tag unless image overrides it. A change causes"
                 + " a rolling update; docs/upgrade.md lists the allowed upgrades and rollbacks. If"
                 + " empty, the operator records its own version when it creates the cluster, so"
                 + " upgrading the operator does not upgrade the cluster.")
-        @Size(max = 64)
-        @Pattern("^([0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?)?$")
-        @Nullable String version,
+        @Size(max = 64) @Pattern("^([0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?)?$") @Nullable String version,
     @JsonPropertyDescription("The store's container image. A change causes a rolling update.")
         @Nullable ImageSpec image,
     @JsonPropertyDescription("The persistent volume of each member.") @Required StorageSpec storage,
@@ -109,7 +105,8 @@ public record StoreClusterSpec(
     @JsonPropertyDescription("Update strategy for changes that require a member restart.")
         @Nullable UpdateSpec update,
     @JsonPropertyDescription(
-            "The Service that clients connect to. Changes apply without a restart.")
+            "The Service that clients connect to. Only a change of advertisedAddresses restarts the"
+                + " members.")
         @Nullable ClientServiceSpec clientService,
     @JsonPropertyDescription(
             "Placement preferences for the leader. Changes apply without a restart.")

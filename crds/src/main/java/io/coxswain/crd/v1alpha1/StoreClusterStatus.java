@@ -26,19 +26,15 @@ public record StoreClusterStatus(
     @JsonPropertyDescription("The metadata.generation that this status is based on.")
         @Nullable Long observedGeneration,
     @JsonPropertyDescription("The cluster's conditions. docs/conditions.md lists every reason.")
-        @Size(max = 24)
-        @Nullable List<Condition> conditions,
+        @Size(max = 24) @Nullable List<Condition> conditions,
     @JsonPropertyDescription("Label selector of the member pods, for the scale subresource.")
         @LabelSelector
-        @Size(max = 512)
-        @Nullable String selector,
-    @JsonPropertyDescription("Cluster ID, as etcdctl prints it.") @Size(max = 16)
-        @Nullable String clusterId,
+        @Size(max = 512) @Nullable String selector,
+    @JsonPropertyDescription("Cluster ID, as etcdctl prints it.") @Size(max = 16) @Nullable String clusterId,
     @JsonPropertyDescription(
             "Whether the cluster has completed bootstrap with all its initial members.")
         @Nullable Boolean bootstrapped,
-    @JsonPropertyDescription("Ready and desired members, such as 3/3.") @Size(max = 16)
-        @Nullable String ready,
+    @JsonPropertyDescription("Ready and desired members, such as 3/3.") @Size(max = 16) @Nullable String ready,
     @JsonPropertyDescription("Number of member pods that exist.") @StatusReplicas
         @Nullable Integer replicas,
     @JsonPropertyDescription("Number of member pods that are ready.")
@@ -49,13 +45,11 @@ public record StoreClusterStatus(
     @JsonPropertyDescription(
             "The initial members that bootstrap the cluster. Recorded before the first pod is"
                 + " created.")
-        @Size(max = 9)
-        @Nullable List<String> genesis,
+        @Size(max = 9) @Nullable List<String> genesis,
     @JsonPropertyDescription("The current leader.") @Nullable LeaderStatus leader,
     @JsonPropertyDescription("Current and target versions of the members.")
         @Nullable VersionStatus version,
-    @JsonPropertyDescription("All members, by pod name.") @Size(max = 16)
-        @Nullable List<MemberStatus> members,
+    @JsonPropertyDescription("All members, by pod name.") @Size(max = 16) @Nullable List<MemberStatus> members,
     @JsonPropertyDescription("The membership operation in progress, if any.")
         @Nullable OperationStatus operation,
     @JsonPropertyDescription(
@@ -65,8 +59,7 @@ public record StoreClusterStatus(
     @JsonPropertyDescription("The most recent replacement of a member that lost its data, if any.")
         @Nullable ReplacementStatus lastReplacement,
     @JsonPropertyDescription("Recent quorum recoveries from a single survivor, oldest first.")
-        @Size(max = 4)
-        @Nullable List<RecoveryStatus> recoveries,
+        @Size(max = 4) @Nullable List<RecoveryStatus> recoveries,
     @JsonPropertyDescription(
             "Summary of the backups. Absent without spec.backup. The BackupReady condition reports"
                 + " whether they are up to date.")

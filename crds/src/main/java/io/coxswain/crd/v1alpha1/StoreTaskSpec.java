@@ -31,9 +31,7 @@ import org.jspecify.annotations.Nullable;
 public record StoreTaskSpec(
     @JsonPropertyDescription("Name of the target StoreCluster, in the same namespace.")
         @Required
-        @Size(min = 1, max = 40)
-        @Pattern("^[a-z]([-a-z0-9]*[a-z0-9])?$")
-        String cluster,
+        @Size(min = 1, max = 40) @Pattern("^[a-z]([-a-z0-9]*[a-z0-9])?$") String cluster,
     @JsonPropertyDescription("Transfers leadership to another member.")
         @Nullable MoveLeader moveLeader,
     @JsonPropertyDescription(
@@ -51,9 +49,7 @@ public record StoreTaskSpec(
     @JsonPropertyDescription(
             "Time limit in seconds, counted from the task's creation. The operator starts no"
                 + " further step after it. Default: 600, or one day for a restore.")
-        @Min(1)
-        @Max(86_400)
-        @Nullable Integer deadlineSeconds,
+        @Min(1) @Max(86_400) @Nullable Integer deadlineSeconds,
     @JsonPropertyDescription(
             "Stops all members and restores the cluster from a backup, or from before a failed"
                 + " entry. The previous data stays on the volumes.")
@@ -218,8 +214,7 @@ public record StoreTaskSpec(
       @JsonPropertyDescription(
               "The member to transfer leadership to, such as config-1. Default: the voter with the"
                   + " most up-to-date Raft log.")
-          @Size(min = 1, max = 64)
-          @Nullable String to)
+          @Size(min = 1, max = 64) @Nullable String to)
       implements StoreTaskSpecMoveLeaderBuilder.With {}
 
   /// Restarts members.
@@ -228,8 +223,7 @@ public record StoreTaskSpec(
   @RecordBuilder
   public record Restart(
       @JsonPropertyDescription("The members to restart, such as config-1. Default: all members.")
-          @Size(min = 1, max = 9)
-          @Nullable List<@Size(min = 1, max = 64) String> members)
+          @Size(min = 1, max = 9) @Nullable List<@Size(min = 1, max = 64) String> members)
       implements StoreTaskSpecRestartBuilder.With {}
 
   /// Replaces a member.
@@ -239,8 +233,7 @@ public record StoreTaskSpec(
   public record ReplaceMember(
       @JsonPropertyDescription("The member to replace, such as config-1. Its volume is deleted.")
           @Required
-          @Size(min = 1, max = 64)
-          String member)
+          @Size(min = 1, max = 64) String member)
       implements StoreTaskSpecReplaceMemberBuilder.With {}
 
   /// Recovers a lost quorum.
@@ -251,14 +244,12 @@ public record StoreTaskSpec(
       @JsonPropertyDescription(
               "The member to recover from, such as config-1. Default: the member with the most"
                   + " up-to-date Raft log.")
-          @Size(min = 1, max = 64)
-          @Nullable String survivor,
+          @Size(min = 1, max = 64) @Nullable String survivor,
       @JsonPropertyDescription(
               "With spec.site: the names of all other sites, to confirm that their members are"
                   + " stopped permanently. If they are only cut off, the recovery creates a second"
                   + " cluster.")
-          @Size(max = 16)
-          @Nullable List<@Size(max = 63) String> abandonSites)
+          @Size(max = 16) @Nullable List<@Size(max = 63) String> abandonSites)
       implements StoreTaskSpecRecoverQuorumBuilder.With {
     /// Creates a request without `abandonSites`, for a single-site cluster.
     ///
@@ -277,9 +268,7 @@ public record StoreTaskSpec(
   public record OtherSite(
       @JsonPropertyDescription("Name of the site.")
           @Required
-          @Size(max = 63)
-          @Pattern(SiteSpec.NAME)
-          String site)
+          @Size(max = 63) @Pattern(SiteSpec.NAME) String site)
       implements StoreTaskSpecOtherSiteBuilder.With {}
 
   /// Makes a site the owner, whose spec sets the cluster-wide settings.
@@ -346,8 +335,7 @@ public record StoreTaskSpec(
       @JsonPropertyDescription(
               "The cluster's status.clusterId, so that the task has no effect in the other site.")
           @Required
-          @Size(min = 1, max = 16)
-          String clusterId)
+          @Size(min = 1, max = 16) String clusterId)
       implements StoreTaskSpecFenceBuilder.With {}
 
   /// A short description of the requested operation, or an empty string if none is set.

@@ -20,12 +20,9 @@ public record TimingStatus(
     @JsonPropertyDescription(
             "The constraint that determines the election timeout, such as RoundTrip. See"
                 + " docs/timing.md.")
-        @Size(max = 64)
-        @Nullable String binding,
-    @JsonPropertyDescription("Why these values were chosen.") @Size(max = 512)
-        @Nullable String reason,
-    @JsonPropertyDescription("When the operator first observed these values.") @Size(max = 32)
-        @Nullable String changedAt,
+        @Size(max = 64) @Nullable String binding,
+    @JsonPropertyDescription("Why these values were chosen.") @Size(max = 512) @Nullable String reason,
+    @JsonPropertyDescription("When the operator first observed these values.") @Size(max = 32) @Nullable String changedAt,
     @JsonPropertyDescription("Number of members that have applied these values.")
         @Nullable Integer appliedMembers,
     @JsonPropertyDescription(
@@ -47,35 +44,29 @@ public record TimingStatus(
         @Nullable Recommended recommended,
     @JsonPropertyDescription(
             "When Auto expects to finish lowering the values, if conditions stay stable.")
-        @Size(max = 32)
-        @Nullable String settlesAt,
+        @Size(max = 32) @Nullable String settlesAt,
     @JsonPropertyDescription(
             "Voters excluded from tuning because they need a much longer timeout than the others.")
-        @Size(max = 512)
-        @Nullable String leftOut,
+        @Size(max = 512) @Nullable String leftOut,
     @JsonPropertyDescription(
             "Problems that the diagnosis found, most harmful first. See docs/diagnosis.md.")
-        @Size(max = 16)
-        @Nullable List<Finding> findings)
+        @Size(max = 16) @Nullable List<Finding> findings)
     implements TimingStatusBuilder.With {
 
   /// A diagnosis finding. `docs/diagnosis.md` lists the possible ones.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @RecordBuilder
   public record Finding(
-      @JsonPropertyDescription("The kind of problem, such as SlowDisk.") @Size(max = 64)
-          String reason,
+      @JsonPropertyDescription("The kind of problem, such as SlowDisk.") @Size(max = 64) String reason,
       @JsonPropertyDescription("The affected member, or the link between two members.")
-          @Size(max = 140)
-          String culprit,
+          @Size(max = 140) String culprit,
       @JsonPropertyDescription(
               "Whether the problem affects the cluster. If false, the current timeouts absorb it.")
           boolean harmful,
       @JsonPropertyDescription("When the problem started.") @Size(max = 32) String since,
       @JsonPropertyDescription(
               "The measurement and its threshold, the action taken, and what to do.")
-          @Size(max = 1024)
-          String message)
+          @Size(max = 1024) String message)
       implements TimingStatusFindingBuilder.With {}
 
   /// Echo times from the leader to the voters.
@@ -86,8 +77,7 @@ public record TimingStatus(
           long p50Micros,
       @JsonPropertyDescription("99th percentile echo time of the slowest pair, in microseconds.")
           long p99Micros,
-      @JsonPropertyDescription("The pair of members with the longest echo time.") @Size(max = 140)
-          @Nullable String worstPair)
+      @JsonPropertyDescription("The pair of members with the longest echo time.") @Size(max = 140) @Nullable String worstPair)
       implements TimingStatusRttBuilder.With {}
 
   /// The timeouts that the mode `Auto` would set.

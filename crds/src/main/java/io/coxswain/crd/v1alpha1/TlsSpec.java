@@ -23,8 +23,7 @@ public record TlsSpec(
     @JsonPropertyDescription(
             "Additional DNS names or IPv4 addresses for the server certificate, such as those of a"
                 + " load balancer. In-cluster names are included automatically.")
-        @Size(max = 20)
-        @ValidationRule(
+        @Size(max = 20) @ValidationRule(
             value = "self.all(item, item.matches(r'" + HOST + "'))",
             message = Messages.TLS_HOSTS)
         @Nullable List<@Size(max = 253) String> hosts,
@@ -32,8 +31,7 @@ public record TlsSpec(
             "During CA rotation, how long the new CA is trusted before it signs certificates."
                 + " Clients that keep a copy of ca.crt must update it within this time. Default:"
                 + " 168h.")
-        @Size(max = 20)
-        @ValidationRule(
+        @Size(max = 20) @ValidationRule(
             value = "self.matches('" + TimePatterns.TRUST_DELAY + "')",
             message = Messages.TRUST_DELAY)
         @Nullable String authorityTrustDelay,
@@ -49,9 +47,7 @@ public record TlsSpec(
             "A Secret in this namespace whose ca.crt holds additional CAs to trust for client"
                 + " certificates. A certificate's common name is its user name, so anyone who can"
                 + " obtain a certificate for root from these CAs has full access.")
-        @Size(max = 253)
-        @Pattern(CertificateSourceSpec.OBJECT_NAME)
-        @Nullable String clientCASecretName,
+        @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String clientCASecretName,
     @JsonPropertyDescription(
             "Whether clients must present a certificate. Optional admits clients with only a"
                 + " password while authentication is enabled; it needs spec.auth and version 0.4. A"

@@ -28,9 +28,7 @@ import org.jspecify.annotations.Nullable;
 public record UserSpec(
     @JsonPropertyDescription("User name.")
         @Required
-        @Size(min = 1, max = 40)
-        @Pattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
-        String name,
+        @Size(min = 1, max = 40) @Pattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$") String name,
     @JsonPropertyDescription(
             "Authentication method. Certificate: the client certificate in the user's Secret"
                 + " identifies the user. Password: the Secret also holds username and password, for"
@@ -40,8 +38,7 @@ public record UserSpec(
     @JsonPropertyDescription("Whether the user has etcd's root role, which grants full access.")
         @Nullable Boolean root,
     @JsonPropertyDescription("The keys that the user may read or write. Default: none.")
-        @Size(max = 32)
-        @Nullable List<PermissionSpec> permissions,
+        @Size(max = 32) @Nullable List<PermissionSpec> permissions,
     @JsonPropertyDescription(
             "Resource limits and scheduling weight of the user."
                 + " Requires feature level 2. Changes apply without a restart. See"
@@ -97,15 +94,12 @@ public record UserSpec(
   public record PasswordSecretRef(
       @JsonPropertyDescription("Name of the Secret.")
           @Required
-          @Size(max = 253)
-          @Pattern(CertificateSourceSpec.OBJECT_NAME)
-          String name,
+          @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) String name,
       @JsonPropertyDescription(
               "Key of the password, which has 1 to 72 bytes of UTF-8. Trailing line breaks are"
                   + " ignored.")
           @Default("password")
-          @Size(min = 1, max = 253)
-          @Nullable String key)
+          @Size(min = 1, max = 253) @Nullable String key)
       implements UserSpecPasswordSecretRefBuilder.With {
     /// The key, with the schema's default filled in.
     public String wantedKey() {
@@ -139,10 +133,8 @@ public record UserSpec(
   public record PermissionSpec(
       @JsonPropertyDescription(
               "Grants access to all keys with this prefix. An empty prefix ('') matches all keys.")
-          @Size(max = 1024)
-          @Nullable String prefix,
-      @JsonPropertyDescription("Grants access to this single key.") @Size(min = 1, max = 1024)
-          @Nullable String key,
+          @Size(max = 1024) @Nullable String prefix,
+      @JsonPropertyDescription("Grants access to this single key.") @Size(min = 1, max = 1024) @Nullable String key,
       @JsonPropertyDescription("The access to grant. Default: ReadWrite.") @Default("ReadWrite")
           @Nullable Access access)
       implements UserSpecPermissionSpecBuilder.With {
