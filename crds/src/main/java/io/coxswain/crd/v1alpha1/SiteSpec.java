@@ -85,7 +85,7 @@ public record SiteSpec(
     this(name, peerURL, role, peerCertificateName, join, leave, null);
   }
 
-  /// When a site's PodDisruptionBudget allows a pod to be evicted, provided that a quorum remains.
+  /// Selects when a site's PodDisruptionBudget allows evictions. Both modes keep a quorum.
   public enum Evictions {
     @JsonProperty("DuringTurn")
     DURING_TURN,

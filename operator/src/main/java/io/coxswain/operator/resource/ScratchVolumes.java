@@ -34,8 +34,7 @@ public final class ScratchVolumes {
 
   private ScratchVolumes() {}
 
-  /// Mounts a subdirectory of the volume at `/tmp`, for a pod that has its own PVC and no working
-  /// files.
+  /// Mounts the PVC's `tmp` directory at `/tmp`, for a pod that needs no scratch volume.
   static VolumeMount tmpMountOn(String volume) {
     return new VolumeMountBuilder().withName(volume).withMountPath(PATH).withSubPath("tmp").build();
   }

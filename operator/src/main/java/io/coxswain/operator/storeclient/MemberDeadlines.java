@@ -37,7 +37,7 @@ public record MemberDeadlines(Duration query, Duration change, Duration follower
     return new MemberDeadlines(deadline, deadline, deadline);
   }
 
-  /// These deadlines for a cluster with this election timeout.
+  /// Returns a copy of these deadlines, extended if the election timeout is longer than usual.
   ///
   /// @param electionMillis 0 if it is not known
   public MemberDeadlines forElectionTimeout(long electionMillis) {

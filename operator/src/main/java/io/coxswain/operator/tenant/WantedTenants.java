@@ -93,8 +93,8 @@ final class WantedTenants {
         spec.mode() == LimitsSpec.Mode.OBSERVE);
   }
 
-  /// Whether the tenant's limits depend on its prefixes. Limits on leases and watchers, and
-  /// weights, do not, so users that share a prefix can each have their own.
+  /// Whether the tenant's limits depend on its prefixes. Lease limits, watcher limits and weights
+  /// are independent of prefixes, so users that share a prefix can each have their own.
   private static boolean hasPrefixLimits(Tenant tenant) {
     return tenant.name().startsWith(PREFIX)
         || tenant.limits().bytes() > 0

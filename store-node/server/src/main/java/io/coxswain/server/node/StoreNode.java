@@ -127,7 +127,7 @@ public final class StoreNode {
     }
   }
 
-  /// Starts a member of the warm-up; see [ScratchCluster.Starter].
+  /// Starts a member of the temporary warm-up cluster; see [ScratchCluster.Starter].
   static Future<?> startScratchMember(
       List<String> flags, boolean preregistered, Resources resources, Consumer<Throwable> onFailure)
       throws IOException, InterruptedException {

@@ -17,7 +17,7 @@ import java.util.List;
 
 /// Writes changes in bounded transactions that fail if another client has written in between.
 final class GuardedWriter {
-  /// The limits of a transaction are below the defaults of `--max-txn-ops` and
+  /// The most keys and bytes per transaction, below the defaults of `--max-txn-ops` and
   /// `--max-request-bytes`.
   static final int TXN_KEYS_MAX = 100;
 

@@ -75,7 +75,8 @@ public final class StatusServer implements AutoCloseable {
     acceptPosts("/requests/", token, requests);
   }
 
-  /// Passes the name that follows `path` to `requests`, for each POST with the bearer token.
+  /// Serves POST requests below `path`: checks the bearer token, and passes the rest of the URL's
+  /// path to `requests`.
   public void acceptPosts(String path, Token token, Consumer<String> requests) {
     serveAuthenticated(
         path,

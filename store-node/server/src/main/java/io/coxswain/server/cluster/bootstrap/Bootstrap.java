@@ -64,9 +64,9 @@ public final class Bootstrap {
 
   /// This member's identity, and the steps that remain before it may take part in Raft.
   ///
-  /// @param others the peer URLs of the members to ask first; empty if no check is needed
-  /// @param repliesNeeded how many of them must respond to each of the two requests; 0 after a
-  ///     restore
+  /// @param others the peer URLs of the members to check with before starting; may be empty
+  /// @param repliesNeeded how many of them must confirm that this member has never run, and then
+  ///     register its data directory; 0 after a restore
   /// @param initialMember whether this member is bootstrapping as an initial member
   /// @param known the members that a joining member connects to until its own log lists them;
   ///     otherwise empty

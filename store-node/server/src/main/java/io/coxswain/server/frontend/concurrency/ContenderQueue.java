@@ -67,8 +67,8 @@ final class ContenderQueue {
     void run(Contender contender) throws InterruptedException, StatusException;
   }
 
-  /// Joins the queue and runs `action`. If that fails, deletes the key unless the client was
-  /// redirected.
+  /// Creates the contender's key and runs `action`. If `action` fails, deletes that key, unless the
+  /// client was redirected.
   void join(long lease, ByteString value, ContenderAction action)
       throws InterruptedException, StatusException {
     Contender contender = createContenderKey(lease, value);

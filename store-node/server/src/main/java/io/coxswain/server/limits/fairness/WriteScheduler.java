@@ -42,8 +42,8 @@ public final class WriteScheduler {
   /// before a write checks for capacity, and read after a write frees capacity.
   private volatile boolean contended;
 
-  /// The total cost of the writes in flight that bypassed the window and its queue. This lets a
-  /// client that writes little proceed without waiting for other clients' writes to be applied.
+  /// The total cost of the writes in flight that bypassed the proposal window and its queue. The
+  /// bypass keeps a light writer from waiting behind other clients.
   private long bypassing;
 
   private long lastAppliedNanos;

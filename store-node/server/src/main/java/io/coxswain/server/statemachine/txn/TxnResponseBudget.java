@@ -23,8 +23,8 @@ public final class TxnResponseBudget {
     this.remaining = left;
   }
 
-  /// Creates a budget of `bytesMax` bytes. Its time limit is twice the limit that was checked when
-  /// the request was proposed, because the key ranges may have grown since.
+  /// Creates a budget for response bytes and estimated read time. It allows twice the read time
+  /// that was checked at the proposal, because the key ranges may have grown since.
   public static TxnResponseBudget of(long bytesMax) {
     return new TxnResponseBudget(new ReadCost(bytesMax, 2 * ReadCost.TXN_NANOS));
   }

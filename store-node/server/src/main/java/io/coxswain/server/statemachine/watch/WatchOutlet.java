@@ -62,7 +62,7 @@ public interface WatchOutlet {
       public static final long REFUSED = -1;
     }
 
-    /// @param events whole revisions, unless they are fragments
+    /// @param events the events of complete revisions; only a fragmented response splits one
     /// @param fragment whether another fragment of the same response follows
     record Events(long watchId, long revision, List<Event> events, boolean fragment)
         implements Notice {

@@ -58,8 +58,8 @@ public final class TenantAccounts {
     changed.addAll(accounts.values());
   }
 
-  /// Writes a snapshot's tenants into a store that already holds the snapshot's history. Counts
-  /// each tenant's history up to the revision that the source cluster had counted.
+  /// Writes a snapshot's tenants into a store that already holds the snapshot's history. Recomputes
+  /// the size of each tenant's history, up to the last revision that the source had measured.
   public static void restore(StateStore store, List<StoredTenant> tenants) throws IOException {
     if (tenants.isEmpty()) {
       return;

@@ -9,7 +9,7 @@ import io.coxswain.server.storage.mvcc.index.KeyTree;
 import io.coxswain.server.storage.mvcc.index.KeyTreeBuilder;
 import java.util.function.Function;
 
-/// The tenants, the space that they use, and the current keys: everything that a check of their limits reads.
+/// The input to tenant limit checks: the tenants, their usage and the current keys.
 public final class TenantSpace {
   public static final TenantSpace NONE =
       new TenantSpace(Tenants.NONE, _ -> Usage.NONE, new KeyTreeBuilder().build());
