@@ -31,7 +31,7 @@ public final class CopiedCertificate {
         .map(Instant::ofEpochSecond)
         .flatMap(expiry -> describeIfDue(view, expiry))
         .map(expires ->
-            "the other site's certificate for this cluster, which replication and fencing need, %s. Run kubectl coxswain standby-credentials %s -n %s --secret SECRET with the other cluster's spec.standby.credentialsSecretName, and apply its output there"
+            "the other site's certificate for this cluster, which replication and fencing need, %s. Run kubectl coxswain standby-credentials %s -n %s --secret NAME, where NAME is the other cluster's spec.standby.credentialsSecretName, and apply its output there"
                 .formatted(expires, view.names().name(), view.names().namespace()));
   }
 

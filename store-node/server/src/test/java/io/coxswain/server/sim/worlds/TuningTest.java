@@ -97,7 +97,7 @@ public class TuningTest {
   }
 
   @Test
-  void aSlowLinkIsNamedThoughAGapDecides() {
+  void theReasonNamesOnlyTheGapThatDecides() {
     TunedCluster tuned = new TunedCluster(1, "--tempo=auto");
     tuned.cluster.hosts().forEach(host -> tuned.moveAway(host, 70));
     for (int i = 0; i < 4; i++) {
@@ -107,7 +107,8 @@ public class TuningTest {
     tuned.seconds(5);
 
     assertThat(tuned.assessment().getTarget().getReason())
-        .contains("no contact with a quorum", "round trip from");
+        .contains("a quorum that was silent")
+        .doesNotContain("round trip");
   }
 
   @ParameterizedTest
