@@ -52,6 +52,34 @@ class ThesisChapter3Test {
   }
 
   @Test
+  @DisplayName("3.3: a follower rejects entries from the leader of an earlier term")
+  void rejectsAppendsOfAnEarlierTerm() {
+    LoneMember follower = LoneMember.of(3);
+    follower.receive(follower.append(3, 3, 1, 3, 3));
+    LoneMember restarted = new LoneMember(1, follower.crash());
+
+    restarted.receive(restarted.append(2, 2, 1, 3, 2));
+
+    assertThat(restarted.termsOnDisk())
+        .as("the log after a stale append")
+        .containsExactly(1L, 1L, 1L, 3L);
+  }
+
+  @Test
+  @DisplayName("3.3: a vote from an earlier election does not count")
+  void ignoresVotesOfAnEarlierTerm() {
+    LoneMember candidate = LoneMember.of(3);
+    candidate.pass(ELECTION).receive(new Message.PreVoteReply(2, 1, 2, true));
+    candidate.pass(ELECTION).receive(new Message.PreVoteReply(2, 1, 3, true));
+
+    candidate.receive(new Message.VoteReply(2, 1, 2, true));
+    assertThat(candidate.role()).as("the role after a stale vote").isEqualTo(RoleKind.CANDIDATE);
+
+    candidate.receive(new Message.VoteReply(2, 1, 3, true));
+    assertThat(candidate.role()).isEqualTo(RoleKind.LEADER);
+  }
+
+  @Test
   @DisplayName("3.4: one vote per term, first come first served")
   void votesOncePerTerm() {
     LoneMember voter = LoneMember.of(3);
@@ -218,6 +246,21 @@ class ThesisChapter3Test {
         .singleElement()
         .extracting(Message.VoteReply::granted)
         .isEqualTo(false);
+  }
+
+  @Test
+  @DisplayName("3.10: a member that is installing a snapshot ignores a leader transfer")
+  void ignoresTimeoutNowWhileInstallingASnapshot() {
+    LoneMember follower = LoneMember.of(3);
+    SnapshotMeta snapshot =
+        new SnapshotMeta(9, 2, ConfState.ofVoters(1L, 2L, 3L), TimingHistory.of(LoneMember.TIMING));
+    follower.receive(new Message.InstallSnapshot(2, 1, 2, snapshot));
+
+    follower.receive(new Message.TimeoutNow(2, 1, 2));
+    assertThat(follower.role()).isEqualTo(RoleKind.FOLLOWER);
+
+    follower.install().receive(new Message.TimeoutNow(2, 1, 2));
+    assertThat(follower.role()).isEqualTo(RoleKind.CANDIDATE);
   }
 
   @Test

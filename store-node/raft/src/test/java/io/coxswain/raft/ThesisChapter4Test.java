@@ -67,6 +67,20 @@ class ThesisChapter4Test {
   }
 
   @Test
+  @DisplayName("4.2.1: a learner ignores a leader transfer")
+  void aLearnerIgnoresTimeoutNow() {
+    LoneMember learner = LoneMember.of(3);
+    ConfState members = new ConfState(9, List.of(2L, 3L), List.of(1L));
+    SnapshotMeta snapshot = new SnapshotMeta(9, 2, members, TimingHistory.of(LoneMember.TIMING));
+    learner.receive(new Message.InstallSnapshot(2, 1, 2, snapshot)).install();
+    assertThat(learner.node.status().conf()).isEqualTo(members);
+
+    learner.receive(new Message.TimeoutNow(2, 1, 2));
+
+    assertThat(learner.role()).as("a learner's role after TimeoutNow").isEqualTo(RoleKind.FOLLOWER);
+  }
+
+  @Test
   @DisplayName("4.2.2: a leader that is removed manages the cluster until the change commits")
   void aRemovedLeaderStepsDown() {
     LoneMember leader = LoneMember.of(3).elected();

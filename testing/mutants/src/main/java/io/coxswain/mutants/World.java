@@ -10,6 +10,8 @@ import java.util.Set;
 enum World {
   /// The consensus core over simulated disks and links.
   RAFT("io.coxswain.raft.simulation.HostileWorld"),
+  /// Directed tests of Raft rules that random runs rarely exercise.
+  THESIS("io.coxswain.raft.ThesisScenarios"),
   /// The consensus core without faults, with its messages and delays counted.
   MESSAGES("io.coxswain.raft.MessageCountTest$Door"),
   /// The order in which a leader's followers may succeed it.
@@ -23,6 +25,8 @@ enum World {
 
   /// Whole members with their clients.
   MEMBER("io.coxswain.server.sim.worlds.HostileMembers"),
+  /// Directed tests of a member in situations that random runs rarely reach.
+  DIRECTED("io.coxswain.server.sim.worlds.MemberScenarios"),
   /// Whole members that tune their timing, with one that is far, pauses or stalls.
   TUNING("io.coxswain.server.sim.worlds.TuningTest$Door"),
   /// Histories, right ones and wrong ones, before the judges of the trials.

@@ -25,12 +25,13 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// When the state is flushed, which lets the log before it go.
-class ApplyListenerTest {
+/// When the state is flushed, which lets the log before it go, and when a removed member stops.
+public class ApplyListenerTest {
   private static final long EVERY_ENTRIES = 10_000;
   private static final long EVERY_BYTES = 64L << 20;
 
   private final RecordedMailbox<StateFlusher.Task> flusher = new RecordedMailbox<>();
+  private boolean stopped;
   private final ApplyListener follower =
       new ApplyListener(
           1,
@@ -43,7 +44,7 @@ class ApplyListenerTest {
               () -> ClusterRole.PRIMARY,
               new FakeClock()),
           new NoPeers(),
-          () -> {});
+          () -> stopped = true);
 
   @Test
   void aFlushIsDueAfterSoManyEntries() {
@@ -67,6 +68,15 @@ class ApplyListenerTest {
 
     follower.onApplied(at(4), 1);
     assertThat(flusher.taken()).hasSize(2);
+  }
+
+  @Test
+  public void aMemberStopsWhenItAppliesItsOwnRemoval() {
+    follower.onMembersChanged(new MemberList(5, List.of(), Set.of(2L)));
+    assertThat(stopped).as("stopped by the removal of another member").isFalse();
+
+    follower.onMembersChanged(new MemberList(6, List.of(), Set.of(1L, 2L)));
+    assertThat(stopped).as("stopped by its own removal").isTrue();
   }
 
   /// A member that is alone.

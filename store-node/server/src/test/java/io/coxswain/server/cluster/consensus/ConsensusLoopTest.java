@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /// What the consensus lane does with calls, disks and messages.
-class ConsensusLoopTest {
+public class ConsensusLoopTest {
   private static final PutRequest PUT =
       PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
 
@@ -192,6 +192,25 @@ class ConsensusLoopTest {
     member.write();
     assertThat(member.sent)
         .anyMatch(message -> message instanceof Message.VoteReply reply && reply.granted());
+  }
+
+  @Test
+  public void anFsyncDoesNotReleaseTheVoteOfALaterBatch() {
+    LoopUnderTest member = new LoopUnderTest(1L, 2L, 3L);
+    member.hear(new Message.Vote(2, 1, 5, 0, 0, LoopUnderTest.SECOND, true));
+    member.lane.turn();
+    member.hear(new Message.Vote(3, 1, 6, 0, 0, LoopUnderTest.SECOND, true));
+    member.lane.turn();
+    assertThat(member.unwritten).hasSize(2);
+
+    member.lane.offerUrgent(new ConsensusEvent.Persisted(member.unwritten.getFirst().sequence()));
+    member.lane.turn();
+    assertThat(member.sent)
+        .as("the votes sent after the first fsync")
+        .containsExactly(new Message.VoteReply(1, 2, 5, true));
+
+    member.write();
+    assertThat(member.sent).endsWith(new Message.VoteReply(1, 3, 6, true));
   }
 
   /// Found by seed 1029 of the simulation: a leader that was paused woke up, and the next leader revoked a

@@ -72,7 +72,9 @@ class DamagedLeaderTest {
     damaged.rot().begin(1);
     behind.start();
 
-    await(cluster::converged);
+    assertThat(cluster.runUntil(PATIENCE, cluster::converged))
+        .as(() -> "the follower of a damaged leader catches up\n\n" + cluster.events())
+        .isTrue();
     assertThat(leader()).isNotSameAs(damaged);
     assertThat(count(Mark.SNAPSHOT_REFUSED)).isPositive();
     assertThat(count(Mark.LEAD_GIVEN_UP)).isPositive();

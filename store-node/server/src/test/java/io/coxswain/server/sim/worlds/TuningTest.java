@@ -96,6 +96,18 @@ public class TuningTest {
     assertThat(tuned.harmful()).isEmpty();
   }
 
+  /// Without the maximum, this round trip raises the timeout to 2500 ms.
+  @Test
+  void theElectionTimeoutStopsAtThePolicysMaximum() {
+    TunedCluster tuned = new TunedCluster(1);
+    TimingPolicy policy =
+        TimingPolicy.newBuilder().setAutomatic(true).setMaxElectionMillis(1500).build();
+    var _ = tuned.leading().tuner().setPolicy(policy);
+    tuned.cluster.hosts().forEach(host -> tuned.moveAway(host, 230));
+    tuned.seconds(60);
+    assertThat(tuned.electionMillis()).isEqualTo(1500);
+  }
+
   @Test
   void theReasonNamesOnlyTheGapThatDecides() {
     TunedCluster tuned = new TunedCluster(1, "--tempo=auto");

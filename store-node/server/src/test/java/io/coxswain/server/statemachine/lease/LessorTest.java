@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-class LessorTest extends LessorFixture {
+public class LessorTest extends LessorFixture {
 
   @Test
   void aLeaseThatNobodyRenewsIsRevokedWhenItsTimeIsUp() {
@@ -37,13 +37,13 @@ class LessorTest extends LessorFixture {
   }
 
   @Test
-  void aRenewalIsAnsweredAfterARoundAndCountsFromWhenItWasAsked() {
+  public void aRenewalIsAnsweredAfterARoundAndCountsFromWhenItWasAsked() {
     lead(5);
     grant(1, 10);
     pass(8);
     CompletableFuture<Long> renewal = lessor.renew(1);
     pass(3); // past the old deadline, and the round still runs
-    assertThat(renewal).isNotDone();
+    assertThat(renewal).as("a renewal before leadership is confirmed").isNotDone();
     assertThat(member.revocations).isEmpty();
 
     member.confirm();
@@ -143,7 +143,7 @@ class LessorTest extends LessorFixture {
   }
 
   @Test
-  void aRenewalThatComesTooLateIsAnsweredWhenTheLeaseIsGone() {
+  public void aRenewalThatComesTooLateIsAnsweredWhenTheLeaseIsGone() {
     lead(5);
     grant(1, 10);
     pass(10);
@@ -151,7 +151,7 @@ class LessorTest extends LessorFixture {
     settle();
     member.confirm();
     settle();
-    assertThat(renewal).isNotDone();
+    assertThat(renewal).as("a renewal during the revocation").isNotDone();
 
     revoke(1);
     assertThat(renewal).isCompletedWithValue(0L);

@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class LogWriterTest {
+public class LogWriterTest {
   private final Clock clock =
       new Clock() {
         @Override
@@ -38,7 +38,7 @@ class LogWriterTest {
   private LogWriter writer;
 
   @BeforeEach
-  void open() throws Exception {
+  public void open() throws Exception {
     disk = LogFixture.disk(1);
     writer =
         new LogWriter(
@@ -73,6 +73,15 @@ class LogWriterTest {
     assertThat(disk.syncs()).isEqualTo(before + 1);
     assertThat(persisted).containsExactly(2L);
     assertThat(batchBytes).hasSize(1).allSatisfy(bytes -> assertThat(bytes).isBetween(100L, 300L));
+  }
+
+  @Test
+  public void theTermVoteAndCommitIndexReachTheWal() throws Exception {
+    HardState voted = new HardState(7, 2, 1);
+    writer.on(new LogCommand.Write(1, entries(1, 1, 1, 10), Optional.of(voted), true));
+    writer.endOfTurn();
+
+    assertThat(LogFixture.reopen(disk, 4096).hardState()).isEqualTo(voted);
   }
 
   @Test
