@@ -397,8 +397,8 @@ spec:
                   rule: "!has(self.schedule) || self.schedule.matches('^(@(hourly|daily|weekly|monthly)|[-*/,0-9A-Za-z]+(\
                     \ [-*/,0-9A-Za-z]+){4})$')"
               clientService:
-                description: "The Service that clients connect to. Changes apply without\
-                  \ a restart."
+                description: "The Service that clients connect to. Only a change of\
+                  \ advertisedAddresses restarts the members."
                 properties:
                   advertisedAddresses:
                     description: "The addresses, as HOST:PORT, at which clients outside\
