@@ -117,16 +117,14 @@ class NodeConfigTest {
       case INITIAL_CLUSTER_STATE -> "existing";
       case INITIAL_CLUSTER_TOKEN -> "tok";
       case ADVERTISE_CLIENT_URLS -> "http://n1.example:2379";
-      case STRICT_RECONFIG_CHECK -> "false";
+      case STRICT_RECONFIG_CHECK, DISCOVERY_INSECURE_TRANSPORT -> "false";
       case MAX_LEARNERS -> "2";
-      case FORCE_NEW_CLUSTER, CLIENT_CERT_OPTIONAL -> "true";
+      case FORCE_NEW_CLUSTER, CLIENT_CERT_OPTIONAL, DISCOVERY_INSECURE_SKIP_TLS_VERIFY -> "true";
       // Discovery excludes --initial-cluster, and has a test of its own.
       case DISCOVERY_ENDPOINTS, DISCOVERY_TOKEN, DISCOVERY_USER, DISCOVERY_PASSWORD -> "";
       case DISCOVERY_CACERT, DISCOVERY_CERT, DISCOVERY_KEY -> "";
       case DISCOVERY_SRV, DISCOVERY_SRV_NAME -> "";
       case DISCOVERY_REQUEST_TIMEOUT, DISCOVERY_DIAL_TIMEOUT -> "7s";
-      case DISCOVERY_INSECURE_SKIP_TLS_VERIFY -> "true";
-      case DISCOVERY_INSECURE_TRANSPORT -> "false";
       case WATCH_PROGRESS_NOTIFY_INTERVAL -> "1m30s";
       case WARNING_APPLY_DURATION -> "200ms";
       case AUTO_COMPACTION_MODE -> "revision";
@@ -151,8 +149,7 @@ class NodeConfigTest {
       case PEER_CERT_ALLOWED_HOSTNAME -> ""; // excludes the other way
       case AUTO_TLS, PEER_AUTO_TLS -> "true"; // of no meaning beside a certificate
       case SELF_SIGNED_CERT_VALIDITY -> "2";
-      case TLS_MIN_VERSION -> "TLS1.2";
-      case TLS_MAX_VERSION -> "TLS1.2";
+      case TLS_MIN_VERSION, TLS_MAX_VERSION -> "TLS1.2";
       case CIPHER_SUITES -> "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305";
       case METRICS -> "extensive";
       case LISTEN_METRICS_URLS -> "https://0.0.0.0:12381";
