@@ -13,9 +13,9 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/// Adapts an auxiliary pod to the admission policies, which are detected with server-side dry runs.
-/// The pod gets an `emptyDir` if a read-only root file system is required, and requests ephemeral
-/// storage if the policies allow that.
+/// Adapts a backup, restore, import or replicator pod to the namespace's admission policies, which
+/// this class detects with server-side dry runs. The pod gets an `emptyDir` if a read-only root
+/// file system is required, and requests ephemeral storage if the policies allow that.
 final class AuxiliaryPodAdmission {
   private final KubernetesClient client;
 
@@ -112,8 +112,8 @@ final class AuxiliaryPodAdmission {
     Pod pod = buildPod(object, template);
     try {
       Pod admitted = client.resource(pod).dryRun().create();
-      // A mutating policy may make the root file system read-only instead of rejecting the pod.
-      // Treat that change as a rejection.
+      // A mutating policy may admit the pod but make its root file system read-only. The pod could
+      // then not write its working files, so treat that change as a rejection.
       return ScratchVolumes.usesWritableLayer(admitted.getSpec())
               == ScratchVolumes.usesWritableLayer(pod.getSpec())
           ? Verdict.ADMITTED

@@ -16,9 +16,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps the StoreBackup resources in sync with the snapshots in backup storage. They have no owner
-/// reference, because a restore needs them after the cluster is deleted. A failed write is logged
-/// and does not fail the reconcile. Thread-safe.
+/// Keeps the StoreBackup resources in sync with the snapshots in backup storage. The StoreBackups
+/// have no owner reference, because a restore needs them after the cluster is deleted. A failed
+/// write is logged and does not fail the reconcile. Thread-safe.
 final class BackupMirror {
   private static final Logger LOG = LoggerFactory.getLogger(BackupMirror.class);
 
@@ -29,7 +29,8 @@ final class BackupMirror {
     this.kubernetes = kubernetes;
   }
 
-  /// Applies the pending changes. Returns whether it attempted a write, which makes the view stale.
+  /// Passes pending snapshot requests to the backup agent, and creates, updates and deletes
+  /// StoreBackups. Returns whether it attempted a write to Kubernetes, which makes the view stale.
   boolean update(ClusterView view) {
     if (view.spec().backup() == null
         || !view.specProblems().isEmpty()

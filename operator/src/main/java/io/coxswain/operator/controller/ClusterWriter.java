@@ -62,7 +62,8 @@ public interface ClusterWriter {
   /// Deletes a Secret only if it belongs to this StoreCluster or to one whose volumes it adopted.
   void deleteSecret(ClusterView view, String name);
 
-  /// The status as it will be read back, which lacks the fields that an outdated CRD has rejected.
+  /// Returns the status as the API server will store it: without the fields that an outdated CRD is
+  /// known to reject.
   StoreClusterStatus asStored(ClusterNames names, StoreClusterStatus status);
 
   /// Writes the status, provided that the StoreCluster is unchanged since it was read. A concurrent
@@ -80,8 +81,8 @@ public interface ClusterWriter {
   /// Sends a request to an auxiliary pod, and returns whether it responded.
   boolean sendAuxiliaryRequest(ClusterView view, String address, String requestName);
 
-  /// Tells the replicator whether the spec differs from the primary's users and limits. A failure is
-  /// ignored, because the next reconcile tries again.
+  /// Tells the replicator whether the users and limits in the standby's spec differ from the
+  /// primary's. A failure is ignored, because the next reconcile tries again.
   void sendSpecComparison(ClusterView view, String address, boolean differs);
 
   /// The writes to PVCs.

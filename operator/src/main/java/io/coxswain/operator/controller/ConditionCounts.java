@@ -60,8 +60,8 @@ final class ConditionCounts {
         && isOwner(spec, cluster.getStatus());
   }
 
-  /// Whether this is the owner site, the only one that takes backups. In a cluster without sites,
-  /// both compared fields are absent and therefore equal.
+  /// Whether the StoreCluster is the owner site, the only site that takes backups. In a cluster
+  /// without sites, both compared fields are absent and therefore equal.
   private static boolean isOwner(JsonNode spec, @Nullable JsonNode status) {
     return status == null || spec.at("/site/name").equals(status.at("/sites/owner"));
   }

@@ -42,9 +42,9 @@ final class Freshness {
     return decision instanceof Decision.Converged && isReady(status) ? idleTtl : WAITING_TTL;
   }
 
-  /// Whether the cluster's objects are unlikely to change without a watch event. No watch reports
-  /// Events that explain a missing pod, PVC updates, or the deletion of a NetworkPolicy, which must
-  /// be recreated promptly.
+  /// Whether the cluster's objects are unlikely to change without a watch event. Three kinds of
+  /// change go unnoticed by the watches: new Events that explain a missing pod, PVC updates, and
+  /// the deletion of a NetworkPolicy, which must be recreated promptly.
   private static boolean isSettled(ClusterView view) {
     return !view.spec().wantedNetworkPolicy().wanted()
         && areAuxiliaryPodsSettled(view)
@@ -54,7 +54,8 @@ final class Freshness {
         && view.volumes().values().stream().allMatch(Freshness::isSettled);
   }
 
-  /// Whether no change to the auxiliary pods is expected. No watch would report one.
+  /// Whether the backup, restore, import and replicator pods are expected to stay as they are. No
+  /// watch reports changes to these pods.
   private static boolean areAuxiliaryPodsSettled(ClusterView view) {
     return Restores.runningRestore(view).isEmpty()
         && view.helpers().podsOfKind(AuxiliaryPod.RESTORE).findAny().isEmpty()

@@ -85,8 +85,8 @@ final class KubernetesWriter implements ClusterWriter {
           .withFieldManager(FIELD_MANAGER)
           .build();
 
-  /// Limits how many clusters apply their objects concurrently. At startup the operator reapplies
-  /// all objects of all clusters, and most requests would time out if sent together.
+  /// Limits how many clusters have their objects applied concurrently. At startup the operator
+  /// reapplies all objects of all clusters, and most requests would time out if sent together.
   private static final int CONCURRENT_APPLIES_MAX = 10;
 
   private final ReadLimiter limiter = new ReadLimiter(CONCURRENT_APPLIES_MAX);
@@ -246,8 +246,8 @@ final class KubernetesWriter implements ClusterWriter {
       patchStatefulSet(
           new ClusterNames(metadata.getNamespace(), metadata.getName()),
           metadata.getUid(),
-          // The precondition is the generation, because the StatefulSet controller writes the
-          // status at once, which changes the resourceVersion.
+          // Use the generation as the precondition. The resourceVersion would already be outdated,
+          // because the StatefulSet controller updates the status immediately.
           "{\"op\":\"test\",\"path\":\"/metadata/generation\",\"value\":%d}"
               .formatted(metadata.getGeneration()),
           "/spec/template/metadata/annotations/"
@@ -279,7 +279,7 @@ final class KubernetesWriter implements ClusterWriter {
   public void delete(ClusterNames names, PodView pod) {
     DeleteOptions options = withUidPrecondition(pod.uid());
     if (pod.deleting()) {
-      // Force the deletion, because the kubelet has not confirmed the first one.
+      // The pod is already terminating, but its kubelet has not confirmed the deletion. Force it.
       options.setGracePeriodSeconds(0L);
     }
     client.raw(podPath(names, pod), "DELETE", options);

@@ -19,9 +19,10 @@ final class PodAdmission {
   /// The HTTP statuses with which admission plugins and webhooks reject an object.
   static final Set<Integer> REJECTIONS = Set.of(400, 403, 422);
 
-  /// Matches dry-run errors that do not prove that the real pod would be rejected. The running pod
-  /// still counts towards the quota, and the StatefulSet controller has different permissions and
-  /// does not use dry runs.
+  /// Matches dry-run errors that do not prove that the real pod would be rejected. A quota error
+  /// can arise because the running pod still counts towards the quota. Permission errors and "does
+  /// not support dry run" do not affect the StatefulSet controller, which has other permissions and
+  /// makes no dry runs.
   private static final Pattern INCONCLUSIVE =
       Pattern.compile(
           "(exceeded|failed|insufficient|unknown for) quota|cannot create resource|does not support"
@@ -33,7 +34,8 @@ final class PodAdmission {
     this.client = client;
   }
 
-  /// The API server's message if it definitely rejects the next pod of that name; otherwise empty.
+  /// The API server's message if it would definitely reject the pod when the StatefulSet recreates
+  /// it; otherwise empty.
   Optional<String> rejection(ClusterNames names, String pod) {
     StatefulSet set =
         client

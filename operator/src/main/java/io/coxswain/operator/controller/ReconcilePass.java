@@ -204,8 +204,8 @@ final class ReconcilePass {
     return reconcile(names);
   }
 
-  /// Treats a step that consists only of the status write as refused when that write fails. The
-  /// step then backs off and cannot starve the other rules.
+  /// Some steps consist only of the status write. If that write fails, this method marks such a
+  /// step as refused, so that the step backs off and cannot starve the other rules.
   private static Outcome outcomeAfterFailedStatusWrite(
       Decision decision, Outcome outcome, KubernetesClientException writeFailure) {
     return decision instanceof Decision.Act act && act.step().isStatusWrite()

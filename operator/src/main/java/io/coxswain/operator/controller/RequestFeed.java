@@ -20,8 +20,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The open StoreTasks, or the open StoreBackups, of one namespace or of all. They come from an informer while it is in sync, and from a live
-/// list otherwise: the CRD may be missing, and the Role of an earlier release grants `list` but not `watch`.
+/// Supplies the unfinished ("open") StoreTasks or StoreBackups of one namespace or of all
+/// namespaces. It reads them from an informer while that is in sync, and otherwise lists them from
+/// the API server. An informer cannot start if the CRD is missing, or with the Role of an earlier
+/// release, which grants `list` but not `watch`.
 ///
 /// The informer's cache may be stale, so it only decides which clusters to reconcile. Each reconcile lists its own requests live.
 ///

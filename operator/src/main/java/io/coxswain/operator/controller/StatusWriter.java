@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Writes the status, with rate limits: six times an hour for changed measurements, and four times
-/// for a changed heartbeat assessment. [StatusChange] says which changes are written immediately.
+/// Writes the status, with rate limits. Changed measurements are written at most six times an hour,
+/// and a changed heartbeat assessment at most four times an hour. [StatusChange] says which changes
+/// are written immediately.
 final class StatusWriter {
   private static final long NUMBERS_EVERY_MILLIS = 10 * 60_000;
   private static final long HOUR_MILLIS = 60 * 60_000;

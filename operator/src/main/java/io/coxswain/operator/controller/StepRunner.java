@@ -41,16 +41,17 @@ final class StepRunner {
     this.store = store;
   }
 
-  /// Lets unready members close their client connections. This is not a [Step], because it changes
-  /// no state and must not be delayed by other steps.
+  /// Tells unready members that they may close their client connections. This is not a [Step],
+  /// because it changes no state and must not be delayed by other steps.
   void drainClients(ClusterView view) {
     ClientDrain.podsToDrain(view)
         .forEach(pod ->
             view.storeAccess().clientEndpoint(pod).ifPresent(adminClient(view)::drainClients));
   }
 
-  /// Tells the replicator whether the standby's spec differs from the primary, for the other site's
-  /// takeover check. Like [#drainClients], it changes no stored state.
+  /// Tells the replicator whether the standby's spec differs from the primary's users and limits.
+  /// The other site uses the result in its takeover check. Like [#drainClients], this call changes
+  /// no stored state.
   void shareSpecComparison(ClusterView view) {
     view.helpers()
         .activePod(AuxiliaryPod.REPLICATOR)
@@ -274,7 +275,7 @@ final class StepRunner {
         epoch -> new Outcome.Retimed(epoch, timing));
   }
 
-  /// The client, with deadlines for the longest election timeout that a member reports.
+  /// The admin client, with timeouts scaled to the longest election timeout that a member reports.
   private StoreAdmin adminClient(ClusterView view) {
     return store.forElectionTimeout(
         view.answers().values().stream()

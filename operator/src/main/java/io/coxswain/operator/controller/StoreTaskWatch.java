@@ -28,11 +28,11 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Triggers a reconcile of each cluster that has an open StoreTask or StoreBackup, and rejects the requests whose cluster does not exist,
-/// which no reconcile would see.
+/// Triggers a reconcile of each cluster that has an open StoreTask or StoreBackup, and rejects
+/// those whose cluster does not exist, because no reconcile would handle them.
 ///
-/// A request may come from a stale cache ([RequestFeed]). Rejecting it is safe all the same: the cluster is read live, and the status write
-/// carries the request's resourceVersion.
+/// A request may come from a stale cache ([RequestFeed]). Rejecting it is still safe: the cluster
+/// is read live, and the status write carries the request's resourceVersion.
 final class StoreTaskWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StoreTaskWatch.class);
 
@@ -179,7 +179,7 @@ final class StoreTaskWatch implements AutoCloseable {
     writer.write(new TaskStatusUpdate(task, phase, task.status().begun(), why), clock.instant());
   }
 
-  /// Accepts no further check, and waits for the accepted ones.
+  /// Stops accepting checks, and waits for the accepted checks to finish.
   void drain() {
     scheduler.close();
   }

@@ -13,8 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /// Tracks the status fields that an outdated CRD lacks. Helm upgrades the operator but not its
-/// CRDs. Server-side apply rejects the whole object for one unknown field and names that field, but
-/// only after the client's retries, so the fields are remembered. Thread-safe.
+/// CRDs. Server-side apply rejects the whole object if one field is unknown, and names that field.
+/// The error arrives only after the client's retries, so this class remembers the fields to avoid
+/// repeating the delay. Thread-safe.
 final class UnknownStatusFields {
   /// Matches the error from structured-merge-diff, such as
   /// `.status.members[name="config-0"].zone: field not declared in schema`.

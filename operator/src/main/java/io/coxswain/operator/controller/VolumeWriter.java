@@ -25,8 +25,9 @@ final class VolumeWriter implements ClusterWriter.Volumes {
     this.client = client;
   }
 
-  /// Requests a larger size, and clears the fingerprint of the spec that created the PVC. A bound
-  /// PVC always has an annotation map to patch.
+  /// Requests a larger size for a PVC, and clears the PVC's storage spec fingerprint, because the
+  /// PVC now differs from that spec. The JSON patch can assume that `metadata.annotations` exists,
+  /// because a bound PVC always has annotations.
   @Override
   public void grow(ClusterView view, VolumeView volume, String size) {
     ClusterNames names = view.names();
@@ -86,7 +87,8 @@ final class VolumeWriter implements ClusterWriter.Volumes {
 
   /// Annotates a PVC with its member, and sets or removes its owner.
   void mark(ClusterView view, VolumeMark mark) {
-    // Not a controller reference, which would conflict with the StatefulSet that creates the PVC.
+    // Use a plain owner reference. A controller reference would conflict with the StatefulSet that
+    // creates the PVC.
     List<OwnerReference> owners =
         mark.deletedWithCluster()
             ? List.of(Ownership.owner(view).edit().withController(null).build())

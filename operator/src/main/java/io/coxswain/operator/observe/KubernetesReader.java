@@ -48,8 +48,8 @@ final class KubernetesReader {
 
   private static final String NETWORK_POLICY = "NetworkPolicy";
 
-  /// Limits how many clusters are read concurrently. Each sends about a dozen parallel requests,
-  /// and the API server accepts a hundred per connection.
+  /// Limits how many clusters are read concurrently. Reading one cluster takes about a dozen
+  /// parallel requests, and the API server accepts a hundred per connection.
   private static final int CONCURRENT_READS_MAX = 5;
 
   private final ReadLimiter limiter = new ReadLimiter(CONCURRENT_READS_MAX);
@@ -82,8 +82,8 @@ final class KubernetesReader {
   ///
   /// @param others the remaining objects whose names the cluster uses
   /// @param sources the external Secrets that certificates are copied from
-  /// @param unreadable the objects of both lists that could not be read, with the API server's
-  ///     error
+  /// @param unreadable the objects of `others` and `sources` that could not be read, with the API
+  ///     server's error
   /// @param failedCreateEvents the Events of pods that could not be created
   /// @param tasks the unfinished StoreTasks; empty if they could not be listed
   record FetchedObjects(
@@ -354,8 +354,8 @@ final class KubernetesReader {
       add.accept(Deployment.class, AuxiliaryPod.BACKUP.objectName(names));
       add.accept(Service.class, AuxiliaryPod.BACKUP.objectName(names));
     }
-    // Always read the restore Service, because the status does not record a restore that is staging
-    // or was rejected.
+    // Always read the restore Service. The status cannot tell whether it exists, because the status
+    // does not record a restore that is still staging or was rejected.
     add.accept(Service.class, AuxiliaryPod.RESTORE.objectName(names));
     if (AuxiliaryReader.usesImporter(cluster)) {
       Stream.of(Deployment.class, Service.class, PersistentVolumeClaim.class)

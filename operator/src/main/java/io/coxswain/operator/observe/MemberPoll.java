@@ -62,8 +62,8 @@ public final class MemberPoll {
           memory.auth());
     }
 
-    /// Orders the members that claim to be the leader. The greatest has the expected cluster ID and
-    /// the highest term.
+    /// Orders the members that claim to be the leader. The member with the expected cluster ID and
+    /// the highest term compares as greatest.
     Comparator<MemberReport> leaderOrder() {
       return Comparator.comparing(
               (MemberReport report) -> clusterId.equals(Optional.of(report.clusterId().toString())))
@@ -175,7 +175,8 @@ public final class MemberPoll {
     return answers;
   }
 
-  /// Fetches the users and roles only if their summary has changed, because there may be many.
+  /// Fetches the users and roles only if their summary differs from the cached one, because a
+  /// cluster may have many users and roles.
   private Optional<AuthState> fetchAuthState(
       MemberReport report, Optional<Endpoint> endpoint, Known known) {
     Optional<AuthState.Summary> now = report.auth();

@@ -75,8 +75,8 @@ public abstract class Observer {
     return found;
   }
 
-  /// Whether the next view will use cached Kubernetes objects. No change may be based on such a
-  /// view.
+  /// Whether the next view will use cached Kubernetes objects. The operator must not base a write
+  /// on such a view.
   public boolean hasCachedRead(ClusterNames names) {
     return recent.get(names, upMillis.getAsLong()).isPresent();
   }

@@ -43,7 +43,8 @@ final class SitePoll {
     this.known = MemberPoll.Known.of(view.annotations(), view.status(), view.memory());
   }
 
-  /// Adds the leader and the other sites to a view that has the responses of its own pods.
+  /// Adds the leader and the other sites to a view that so far holds only the responses of this
+  /// site's pods.
   ///
   /// @param minAvailable see [SitesView]
   static ClusterView addLeaderAndSites(
@@ -91,8 +92,8 @@ final class SitePoll {
             usedJoinSecret,
             minAvailable);
     ClusterView leaderless = view.withLeader(Optional.empty()).withSites(sites);
-    // If the site's name is taken, report no leader. Otherwise the members of another StoreCluster
-    // would be mistaken for this one's.
+    // If another StoreCluster already uses this site's name, report no leader. Otherwise that
+    // StoreCluster's members would be mistaken for local members.
     return SiteConflicts.describeNameConflict(leaderless).isPresent()
         ? leaderless
         : leaderless.withLeader(
@@ -127,7 +128,8 @@ final class SitePoll {
       view.site().map(SiteSpec::join).ifPresent(join -> urls.addAll(join.endpoints()));
     }
     pollUrls(urls, certificate.get(), round);
-    // The leader may appear only in the member lists of the remote members.
+    // Poll a second time, because the leader may appear only in the member lists that the remote
+    // members have just returned.
     pollUrls(urlsListedBy(round.remote()), certificate.get(), round);
     return round;
   }
@@ -146,8 +148,8 @@ final class SitePoll {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /// The peer URLs of a local member that must be checked: the one it is about to get and, for a
-  /// learner, its current one.
+  /// The peer URLs of a local member that the operator must test: the URL from the spec if the
+  /// member does not have it yet, and the current URL if the member is a learner.
   private Stream<String> unverifiedUrls(String pod, MemberReport.Listed member) {
     return Stream.concat(
         Stream.of(SiteUrls.desiredUrl(view, pod)).filter(url -> !member.peerUrls().contains(url)),

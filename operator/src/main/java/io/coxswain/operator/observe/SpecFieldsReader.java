@@ -45,8 +45,9 @@ final class SpecFieldsReader {
     return PruningCheck.compare(recorded, cluster, () -> CrdCheck.unknownFields(client));
   }
 
-  /// Whether the status reports pruned fields. If so, an unreadable peer Service must fail the
-  /// reconcile, or the operator would act on the pruned spec.
+  /// Whether the status reports that an older CRD has pruned spec fields. The peer Service holds
+  /// the list of those fields, so the reconcile must then fail if that Service is unreadable.
+  /// Otherwise the operator would act on the pruned spec.
   private static boolean wasPruned(UntypedStoreCluster cluster) {
     return cluster.getStatus() != null
         && cluster

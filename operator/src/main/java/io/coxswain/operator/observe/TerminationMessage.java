@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Says in one line why a member's container terminated. The kubelet reports the end of the container's logs, which may begin in the middle
-/// of a JSON record and says nothing about a kill.
+/// Says in one line why a member's container terminated. The kubelet reports the end of the
+/// container's logs, which may begin in the middle of a JSON record and does not show whether the
+/// container was killed.
 final class TerminationMessage {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int CAUSE_CHARACTERS_MAX = 400;

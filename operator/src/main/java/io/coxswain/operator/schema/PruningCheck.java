@@ -36,8 +36,8 @@ public final class PruningCheck {
             .filter(field ->
                 generation == recorded.generation()
                     || unknown.get().stream().anyMatch(parent -> isWithin(field, parent)));
-    // A pruned field stays listed until the user sets it again, because a default filled in by the
-    // restored CRD is not the user's value.
+    // A pruned field stays in the list until the user sets it again. Its presence in the spec is
+    // not enough, because the restored CRD may have filled in a default.
     Stream<String> stillPruned = recorded.pruned().stream().filter(field -> !used.contains(field));
     return new SpecFields(
         generation,

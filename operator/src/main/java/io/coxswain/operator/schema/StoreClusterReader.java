@@ -40,8 +40,8 @@ public final class StoreClusterReader {
     if (!site.has("name")
         || !site.has("peerURL")
         || (site.has("join") && !site.path("join").has("endpoints"))) {
-      // Drop an incomplete site, because the operator uses these fields to observe the members even
-      // while the spec is invalid.
+      // Drop spec.site if it is incomplete, because the operator uses its fields to observe the
+      // members even while the spec is invalid.
       json.remove("site");
     }
     StoreClusterSpec spec = EMPTY_SPEC;

@@ -44,7 +44,8 @@ public record CertificateSources(Map<String, SecretView> secrets, Map<String, St
     return Stream.concat(certificates, passwords).distinct().toList();
   }
 
-  /// The Secret with which a joining site first calls the others.
+  /// The name of the Secret whose certificate a joining site uses for its first calls to the other
+  /// sites.
   public static Optional<String> joinSecret(StoreClusterSpec spec) {
     return Optional.ofNullable(spec.site())
         .map(SiteSpec::join)

@@ -28,7 +28,8 @@ public final class ClientAddresses {
   private static Stream<String> ofLoadBalancer(ClusterView view) {
     ObjectView.Key service = new ObjectView.Key("Service", view.names().clientService());
     if (view.unreadable().containsKey(service)) {
-      // A failed read must not remove the addresses from the server certificate.
+      // The Service could not be read. Use the addresses from the status, so that they are not
+      // removed from the server certificate.
       return Optional.ofNullable(view.status().connection())
           .map(ConnectionStatus::externalEndpoints)
           .orElse(List.of())
@@ -45,7 +46,8 @@ public final class ClientAddresses {
     return HostAndPort.fromString(address).getHost();
   }
 
-  /// The in-cluster endpoint as entries of a client's Secret, in the forms that applications expect.
+  /// The client Service's in-cluster endpoint, as entries for a client Secret, in the formats that
+  /// applications expect.
   public static Map<String, String> secretEntries(ClusterNames names) {
     return Map.of(
         "endpoint",

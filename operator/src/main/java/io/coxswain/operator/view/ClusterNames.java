@@ -41,7 +41,7 @@ public record ClusterNames(String namespace, String name) {
   /// On a PVC: the cluster ID of its data, set once its member has joined.
   public static final String CLUSTER_ID_ANNOTATION = "coxswain.dev/cluster-id";
 
-  /// On a StatefulSet: a fingerprint of the spec that its pods and volumes were made from.
+  /// On a StatefulSet: a fingerprint of the spec that its pods and volumes were created from.
   public static final String MADE_FROM_ANNOTATION = "coxswain.dev/made-from";
 
   /// On a PVC: the destructive StoreTasks that have succeeded.
@@ -102,7 +102,7 @@ public record ClusterNames(String namespace, String name) {
     return name + "-peers";
   }
 
-  /// The Service for clients, ready members only.
+  /// The Service for clients, which routes only to ready members.
   public String clientService() {
     return name + "-client";
   }
@@ -125,8 +125,8 @@ public record ClusterNames(String namespace, String name) {
     return name;
   }
 
-  /// The auxiliary pods' NetworkPolicy. A StoreCluster's name cannot contain a dot, so this name
-  /// cannot collide with another cluster's policy.
+  /// The auxiliary pods' NetworkPolicy. A StoreCluster's name cannot contain a dot, so the dot
+  /// keeps this name from colliding with another cluster's policy.
   public String auxiliaryNetworkPolicy() {
     return name + ".helpers";
   }
@@ -171,8 +171,8 @@ public record ClusterNames(String namespace, String name) {
     return user.equals(UserSpec.ROOT) ? name + "-root" : name + "-user-" + user;
   }
 
-  /// Whether members can run without an object. That holds for the objects of auxiliary pods, user
-  /// Secrets and the Secrets that certificates are copied from.
+  /// Whether members can run without an object. They can do without the objects of auxiliary pods,
+  /// the user Secrets and the Secrets that certificates are copied from.
   public boolean isOptional(ObjectView.Key object) {
     return AuxiliaryPod.isAuxiliaryObject(this, object)
         || (object.kind().equals("Secret") && !secrets().contains(object.name()));
@@ -189,7 +189,6 @@ public record ClusterNames(String namespace, String name) {
         operatorSecret());
   }
 
-  /// The name of the volume claim template.
   public String volumeClaimTemplate() {
     return VOLUME_CLAIM;
   }
@@ -235,7 +234,7 @@ public record ClusterNames(String namespace, String name) {
     return pod + "." + peerHost();
   }
 
-  /// The DNS name of the members' Service, which every peer's certificate must have.
+  /// The DNS name of the peer Service, which every peer certificate must include.
   public String peerHost() {
     return peerService() + "." + namespace + ".svc";
   }
@@ -245,7 +244,7 @@ public record ClusterNames(String namespace, String name) {
     return clientService() + "." + namespace + ".svc";
   }
 
-  /// The URL by which its peers reach a pod's member.
+  /// The URL at which the other members reach a pod's member.
   public String peerUrl(String pod, boolean tls) {
     return (tls ? "https://" : "http://") + host(pod) + ":" + PEER_PORT;
   }

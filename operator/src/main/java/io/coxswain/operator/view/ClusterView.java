@@ -196,7 +196,7 @@ public record ClusterView(
         .isPresent();
   }
 
-  /// Whether a volume was made for this StoreCluster, or taken over by it.
+  /// Whether a PVC was created for this StoreCluster or adopted by it.
   public boolean owns(VolumeView volume) {
     return volume.ownerUid().equals(Optional.of(uid));
   }
@@ -261,7 +261,7 @@ public record ClusterView(
   }
 
   /// The leader's cluster ID, if it differs from the recorded one and the change was neither
-  /// requested nor accepted. This follows a manual quorum recovery or restore.
+  /// requested nor accepted. This happens after a manual quorum recovery or restore.
   public Optional<String> unexpectedClusterId() {
     return leader
         .filter(leading ->
@@ -280,7 +280,7 @@ public record ClusterView(
   }
 
   /// Whether all initial members have ever joined. If the status was lost, a PVC annotated with a
-  /// member ID proves it.
+  /// member ID proves that they have.
   public boolean hasFormed() {
     if (bootstrapped()) {
       return true;

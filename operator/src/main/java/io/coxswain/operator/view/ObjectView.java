@@ -21,7 +21,7 @@ public record ObjectView(
     Optional<String> appliedHash,
     List<String> arguments,
     List<String> loadBalancerHosts) {
-  /// An object without a load balancer.
+  /// Creates the view of an object that has no load balancer.
   public ObjectView(
       String kind,
       String name,

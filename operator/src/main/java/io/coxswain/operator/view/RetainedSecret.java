@@ -3,8 +3,9 @@ package io.coxswain.operator.view;
 import java.util.List;
 import java.util.Optional;
 
-/// How to treat a Secret left by an earlier StoreCluster of the same name. Its CA or password
-/// belongs to that cluster's data, so the choice depends on that cluster's volumes.
+/// How to treat a Secret left by an earlier StoreCluster of the same name. The CA or password in
+/// the Secret goes with the earlier cluster's data, so the choice depends on what happened to that
+/// cluster's volumes.
 public enum RetainedSecret {
   /// Adopt the Secret, because the earlier cluster's volumes were adopted.
   ADOPT,

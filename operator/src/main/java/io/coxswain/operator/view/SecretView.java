@@ -55,7 +55,7 @@ public final class SecretView {
     return new SecretView(data);
   }
 
-  /// The Secrets among some objects.
+  /// Converts the Secrets among the given objects to views, by name.
   public static Map<String, SecretView> byName(List<HasMetadata> objects) {
     return objects.stream()
         .filter(Secret.class::isInstance)
@@ -67,7 +67,7 @@ public final class SecretView {
     return data;
   }
 
-  /// All entries, decoded as UTF-8. The other methods return one character for each byte.
+  /// All entries, decoded as UTF-8. The other methods decode the bytes as ISO 8859-1.
   public Map<String, String> utf8Data() {
     Map<String, String> decoded = new HashMap<>(data);
     decoded.replaceAll(

@@ -21,7 +21,8 @@ public final class SiteUrls {
     return view.site().orElseThrow().peerUrlOf(pod, view.names().ordinal(pod).orElseThrow());
   }
 
-  /// Whether the template gives every possible pod its own https URL with a port.
+  /// Whether the template in `spec.site.peerURL` gives every possible pod its own https URL with a
+  /// port.
   public static boolean areValid(SiteSpec site) {
     long urls =
         IntStream.range(0, PODS_MAX)
@@ -49,7 +50,7 @@ public final class SiteUrls {
     }
   }
 
-  /// The members of all sites as the status has them.
+  /// The members of all sites, as recorded in the status.
   public static List<SitesStatus.Member> recordedMembers(ClusterView view) {
     return Optional.ofNullable(view.status().sites())
         .map(SitesStatus::knownMembers)

@@ -12,12 +12,12 @@ import java.util.Optional;
 ///
 /// @param record the record that the sites share. It is current if the leader is confirmed, and
 ///     otherwise the newest that a member reported.
-/// @param answers status responses by peer URL, from members in other sites, a local learner and the URLs that
-///     local members are about to get
+/// @param answers the status responses, by peer URL. The operator calls the members of other sites,
+///     a local learner, and the URLs that local members are about to get.
 /// @param remoteLeader the leader's peer port, if it is in another site
 /// @param usedJoinSecret whether the other sites responded only to the certificate of `spec.site.join`
-/// @param minAvailable the value in this site's PDB; empty until Kubernetes has processed the PDB's
-///     latest change
+/// @param minAvailable the `minAvailable` of this site's PDB; empty until Kubernetes has processed
+///     the PDB's latest change
 public record SitesView(
     Optional<SiteRecord> record,
     Map<String, MemberCallResult<MemberReport>> answers,

@@ -16,7 +16,8 @@ public record StoreAccess(Optional<ClientIdentity> identity) {
   public static StoreAccess of(ClusterNames names, Map<String, SecretView> secrets) {
     return new StoreAccess(
         Optional.ofNullable(secrets.get(names.operatorSecret()))
-            // A corrupt Secret yields no identity until it is reissued.
+            // If the Secret is corrupt, the operator has no client certificate until the Secret is
+            // reissued.
             .flatMap(secret -> readIdentity(secret, names.clientHost())));
   }
 

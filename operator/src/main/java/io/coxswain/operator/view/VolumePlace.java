@@ -34,8 +34,9 @@ public record VolumePlace(NodeSelector nodes, boolean onOneNode) {
                     .allMatch(term -> selectsSingleNode(term, selected))));
   }
 
-  /// Whether the term matches a single node by its hostname label. Each CSI driver has its own
-  /// topology label, so any other label counts too if its only value is the selected node's name.
+  /// Whether a node selector term matches exactly one node. That is the case if the term requires
+  /// one value of the hostname label. CSI drivers use their own topology labels, so any other label
+  /// also counts if its only value is the selected node's name.
   private static boolean selectsSingleNode(NodeSelectorTerm term, Optional<String> selectedNode) {
     return Stream.concat(
             streamOrEmpty(term.getMatchExpressions()), streamOrEmpty(term.getMatchFields()))

@@ -51,7 +51,6 @@ public record VolumeView(
     succeededTasks = List.copyOf(succeededTasks);
   }
 
-  /// Whether the PVC is bound to a volume.
   public boolean isBound() {
     return capacityBytes > 0;
   }
