@@ -52,8 +52,8 @@ public final class Encryption {
         .map(
             list -> allPeerUrlsMatch(list, requested == Transport.TLS) ? requested : Transport.BOTH)
         .or(() -> templateTransport(view))
-        // If the members last accepted plaintext, keep accepting both transports, because their
-        // peer URLs may be either http or https.
+        // The member list and the pod template are unknown. If the members last accepted plaintext,
+        // accept both transports, because their peer URLs may be either http or https.
         .orElseGet(() ->
             requested == Transport.TLS
                     && recordedTransport(view).filter(Transport::acceptsPlaintext).isPresent()

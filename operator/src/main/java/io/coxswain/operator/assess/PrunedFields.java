@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Explains that the operator makes no changes to a cluster because an older CRD has pruned fields
-/// from its spec.
+/// Builds the message that says that the operator leaves a cluster unchanged because an older CRD
+/// has pruned fields from its spec.
 public final class PrunedFields {
   private PrunedFields() {}
 

@@ -37,9 +37,9 @@ public final class SiteBudget {
     return view.sites().minAvailable().equals(Optional.of(minAvailable(view)));
   }
 
-  /// Whether to omit the PDB because the site has no members. Gatekeeper rejects a StatefulSet with
-  /// zero replicas if a PDB with `minAvailable` covers it, which would keep the site from joining
-  /// or leaving.
+  /// Whether to omit the PDB because the site has no members. The policy engine Gatekeeper rejects
+  /// a StatefulSet with zero replicas if a PDB with `minAvailable` covers it, which would keep the
+  /// site from joining or leaving.
   public static boolean isOmitted(ClusterView view) {
     return allowsEvictionBetweenTurns(view)
         && Sites.localMembers(view).isEmpty()
@@ -57,8 +57,8 @@ public final class SiteBudget {
         view.pods().size(), view.statefulSet().map(StatefulSetView::replicas).orElse(0));
   }
 
-  /// Allows one voter of this site to be down, if the healthy voters of all sites form a quorum
-  /// without it.
+  /// The `minAvailable` that lets one voter of this site be down, provided that the healthy voters
+  /// of all sites form a quorum without that voter.
   private static int minAvailableToKeepQuorum(ClusterView view, Health health) {
     Map<String, MemberReport.Listed> local = view.membersByPod();
     // A caught-up learner counts as a voter, because it is about to be promoted.
@@ -78,8 +78,8 @@ public final class SiteBudget {
     long here =
         local.values().stream().map(MemberReport.Listed::memberId).filter(voters::contains).count();
     long healthyElsewhere = health.healthyNonLocalCount(view);
-    // Add one for each ready pod that is not a healthy voter. Kubernetes counts a leaving or
-    // disconnected member as available until its readiness probe fails.
+    // Raise minAvailable by one for each ready pod that is not a healthy voter. Kubernetes counts a
+    // leaving or disconnected member as available until its readiness probe fails.
     long miscounted =
         view.pods().keySet().stream()
             .filter(view::isReady)

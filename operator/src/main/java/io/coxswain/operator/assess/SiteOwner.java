@@ -63,7 +63,8 @@ public final class SiteOwner {
             .build());
   }
 
-  /// The fields that this site sets to other values than the owner does.
+  /// The names of the shared settings that this site's spec sets differently from the owner's. The
+  /// operator ignores this site's values.
   public static List<String> ignoredFields(ClusterView view) {
     return differingFields(view).stream().filter(fingerprints(view.spec())::containsKey).toList();
   }

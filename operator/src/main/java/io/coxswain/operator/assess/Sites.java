@@ -16,7 +16,7 @@ import java.util.Optional;
 public final class Sites {
   private Sites() {}
 
-  /// This site's name; empty text without `spec.site`.
+  /// This site's name; the empty string if `spec.site` is not set.
   public static String localSiteName(ClusterView view) {
     return view.site().map(SiteSpec::name).orElse("");
   }

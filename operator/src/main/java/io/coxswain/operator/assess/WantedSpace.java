@@ -14,7 +14,8 @@ import java.util.function.ToLongFunction;
 
 /// The volume size, the quota and the compaction that the spec asks for.
 public final class WantedSpace {
-  /// Default quota: 40 % of the volume, at most 8 GiB; log, snapshots and compaction need the rest.
+  /// The default quota, as a percentage of the volume size (capped at 8 GiB). The WAL, snapshots
+  /// and compaction need the rest of the volume.
   private static final int QUOTA_PERCENT = 40;
 
   public static final long QUOTA_BYTES_MAX = 8L << 30;
@@ -31,7 +32,7 @@ public final class WantedSpace {
     return ByteSize.parse(view.spec().storage().size());
   }
 
-  /// The settings for every member.
+  /// The quota and history retention that every member should have.
   public static SpaceSettings of(ClusterView view) {
     return new SpaceSettings(quotaBytes(view), Optional.of(retention(view)));
   }
@@ -46,8 +47,8 @@ public final class WantedSpace {
             view,
             volumes(view).stream().mapToLong(VolumeView::capacityBytes).reduce(wanted, Math::min));
     long inForce = maxAcrossMembers(view, space -> space.settings().quotaBytes());
-    // Only an explicit quota or a too small `spec.storage.size` may force the quota below the data
-    // size.
+    // If the data nearly fills the fitting quota, keep the current quota, up to a ceiling. Only an
+    // explicit quota or a small `spec.storage.size` sets a ceiling below the data size.
     long ceiling = Math.min(explicitQuota(view).orElse(Long.MAX_VALUE), wanted / 2);
     return isNearlyFull(view, fitting) ? Math.max(fitting, Math.min(inForce, ceiling)) : fitting;
   }

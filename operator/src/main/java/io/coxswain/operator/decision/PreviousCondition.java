@@ -38,9 +38,10 @@ public record PreviousCondition(Optional<Condition> condition, Instant now) {
         .isPresent();
   }
 
-  /// Whether a problem must be reported as False, because the condition has had the reason `pending`
-  /// for the grace period. A False condition gets no new grace period, so that a restart of its
-  /// source does not hide a failure.
+  /// Whether a problem must now be reported with the status False. That is the case once the
+  /// condition has had the reason `pending` for the whole grace period. A condition that is already
+  /// False gets no new grace period, so that restarting the failing component does not hide the
+  /// failure.
   public boolean isGracePeriodOver(Reason pending, Duration grace) {
     return hasStatus("False") || (hasReason(pending) && hasLasted(grace));
   }

@@ -54,8 +54,8 @@ public record RefusedObjects(Map<ObjectView.Key, String> errors) {
 
   private static boolean dependsOn(Situation situation, Step step, String kind) {
     return switch (step) {
-      // These steps need every object except the PDB: a cluster may run without a PDB, but not
-      // without access control.
+      // These steps need every object except the PDB. A cluster may run without a PDB, but not
+      // without the objects that control access to it, such as its NetworkPolicy.
       case Step.CreateStatefulSet _, Step.DeleteStatefulSet _, Step.OrphanPods _ ->
           !kind.equals("PodDisruptionBudget");
       // The replacement pod needs these objects to start.

@@ -40,7 +40,7 @@ public record Situation(
         .filter(pods -> pods > 0 || (health.isPresent() && !Sites.remoteMembers(view).isEmpty()));
   }
 
-  /// The learner, of which there is one at most.
+  /// The learner and its pod name. A cluster has at most one learner.
   public Optional<Map.Entry<String, MemberReport.Listed>> learner() {
     return members.entrySet().stream().filter(entry -> entry.getValue().learner()).findFirst();
   }

@@ -37,10 +37,10 @@ public sealed interface Step {
   /// Record in a StoreTask's status that it is starting, before it has any side effect.
   record BeginTask(TaskStatusUpdate answer) implements Step {}
 
-  /// Annotate a PVC with the destructive StoreTasks that have succeeded.
+  /// Annotate a PVC with the list of destructive StoreTasks that have succeeded.
   record RecordTasks(VolumeView volume, List<String> lines) implements Step {}
 
-  /// Write into status that a restore begins, or how it has ended.
+  /// Record in the status that a restore has started, or how it has ended.
   record SetRestore(RestoreStatus restore) implements Step {}
 
   /// Create the PVC of member 0 before the StatefulSet does.
@@ -68,7 +68,7 @@ public sealed interface Step {
   /// Change the StatefulSet's replica count.
   record ResizeStatefulSet(StatefulSetView present, int replicas) implements Step {}
 
-  /// Write into status which version and which image all members are to run.
+  /// Record in the status the version and image that all members should run.
   record SetVersion(VersionStatus version) implements Step {}
 
   /// Raise the cluster's feature level, which rules out a rollback.
@@ -105,7 +105,7 @@ public sealed interface Step {
   /// Transfer leadership.
   record MoveLeader(String toPod, MemberId to) implements Step {}
 
-  /// Set heartbeat and election timeout.
+  /// Set the heartbeat interval and election timeout.
   record SetTiming(long expectedEpoch, Timing timing) implements Step {}
 
   /// Enable or disable timeout tuning on the leader, and set its bounds.

@@ -84,7 +84,8 @@ public final class VolumeMigration {
         wantedClass.isPresent()
             && volume.storageClass().isPresent()
             && !wantedClass.equals(volume.storageClass());
-    // Use the smaller size: some provisioners round up, and an expansion may be pending.
+    // Compare the smaller of the request and the capacity. The capacity may have been rounded up by
+    // the provisioner, and the request may belong to an expansion that is still pending.
     boolean tooLarge = Math.min(volume.requestedBytes(), volume.capacityBytes()) > wanted;
     return !ofAnotherClass
         && !tooLarge

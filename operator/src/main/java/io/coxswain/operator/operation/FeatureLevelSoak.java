@@ -29,8 +29,8 @@ public final class FeatureLevelSoak {
 
   private FeatureLevelSoak() {}
 
-  /// The level to raise the cluster to; empty if there is none, it is still soaking, or a safety
-  /// check fails.
+  /// The feature level to raise the cluster to; empty if there is no higher level, the soak time
+  /// has not passed, or a safety check fails.
   public static Optional<Integer> levelToRaiseTo(ClusterView view) {
     boolean soaked =
         recordedStartTime(view)
@@ -40,9 +40,9 @@ public final class FeatureLevelSoak {
     return soaked && unmetCondition(view).isEmpty() ? nextLevel(view) : Optional.empty();
   }
 
-  /// Whether the status records that the level is being raised. The operator requests the raise
-  /// only after that, so that it refuses a rollback even if the response is lost and the leader
-  /// becomes unavailable.
+  /// Whether the status records that the feature level is being raised. The operator writes this
+  /// record before it requests the raise. It then refuses a rollback even if the response is lost
+  /// and the leader becomes unavailable.
   public static boolean isRaiseRecorded(ClusterView view) {
     return FeatureLevels.recordedLevel(view)
         .filter(level -> Boolean.TRUE.equals(level.raising()))

@@ -21,7 +21,7 @@ public final class Joins {
 
   private Joins() {}
 
-  /// The attempt in flight to add this pod's member.
+  /// The running operation that adds this pod's member, if there is one.
   public static Optional<OperationStatus> currentAttempt(ClusterView view, String pod) {
     return Optional.ofNullable(view.status().operation())
         .filter(operation -> operation.type() == OperationStatus.Type.ADD_MEMBER)
@@ -49,7 +49,8 @@ public final class Joins {
                 why.length() > WHY_CHARACTERS_MAX ? why.substring(0, WHY_CHARACTERS_MAX) : why));
   }
 
-  /// The last failure, while its backoff applies; empty if there was none or the retry has started.
+  /// The record of the failed join attempts, while the operator is backing off from them. Empty if
+  /// no attempt has failed or the retry has started.
   public static Optional<FailedJoins> pendingBackoff(OperationStatus join) {
     return Optional.ofNullable(join.failedJoins())
         .filter(

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Ranks members as leader candidates by the objections to each.
+/// Ranks members as leader candidates by their objections: the reasons why each should not lead.
 public final class LeaderChoice {
   /// A reason why a member should not lead. The constants are in descending order of weight.
   public enum Objection {
@@ -82,8 +82,8 @@ public final class LeaderChoice {
     return found;
   }
 
-  /// The strongest objection to the leader that `other` does not share; empty unless `other` is the
-  /// better candidate overall.
+  /// The reason to move leadership to `other`: the strongest objection that applies to the leader
+  /// but not to `other`. Empty unless `other` is the better candidate overall.
   public static Optional<Objection> reasonToMove(Situation situation, String leader, String other) {
     Set<Objection> here = objectionsTo(situation, leader);
     Set<Objection> there = objectionsTo(situation, other);

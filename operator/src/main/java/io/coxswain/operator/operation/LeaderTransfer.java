@@ -28,7 +28,8 @@ public final class LeaderTransfer {
   /// @param upcomingEvent what will happen to the leader, such as `it is removed`
   public static Decision planAwayFrom(
       Situation situation, MemberId leader, Reason reason, String upcomingEvent) {
-    // A leaving site prefers a remote successor, because a local one would have to transfer again.
+    // A site that is leaving the cluster prefers a successor in another site, because a local
+    // successor would soon have to transfer leadership again.
     Optional<MemberId> successor =
         situation.view().isSiteLeaving()
             ? remoteSuccessor(situation).or(() -> localSuccessor(situation))
@@ -45,10 +46,10 @@ public final class LeaderTransfer {
                 Reason.WAITING_FOR_HEALTH, "no healthy voter can take over leadership", RECHECK));
   }
 
-  /// The local follower with the lowest objection weight ([LeaderChoice]). Ties go to the one
-  /// furthest through its JIT warm-up, and then to the longest log. Ineligible members are
-  /// excluded. So is a member about to be removed, because its removal would transfer leadership
-  /// back.
+  /// The local follower with the lowest objection weight ([LeaderChoice]). Ties go to the follower
+  /// that is furthest through its JIT warm-up, and then to the one with the longest log. Members
+  /// that are ineligible to lead are excluded. A member that is about to be removed is excluded
+  /// too, because it would have to transfer leadership back.
   public static Optional<MemberId> localSuccessor(Situation situation) {
     return localSuccessor(situation, _ -> true);
   }

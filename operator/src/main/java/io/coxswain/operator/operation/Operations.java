@@ -28,7 +28,8 @@ public final class Operations {
       return Optional.of(begun);
     }
     if (Recoveries.succeededRestore(decision).isPresent()) {
-      // Drop the old cluster's operation, which might delete the volume that was just restored.
+      // A restore has replaced the cluster. Drop the old cluster's operation, which might delete
+      // the volume that was just restored.
       return Optional.empty();
     }
     Optional<OperationStatus> present = Optional.ofNullable(view.status().operation());
@@ -96,8 +97,8 @@ public final class Operations {
         .isPresent();
   }
 
-  /// Starts an operation, with a new deadline, for a learner that has none because the status was
-  /// lost or the learner was added manually.
+  /// Creates the missing operation for a learner, which gives the learner a new join deadline. A
+  /// learner has no operation if the status was lost or the learner was added manually.
   private static Optional<OperationStatus> adoptLearner(ClusterView view) {
     return view.membersByPod().entrySet().stream()
         .filter(entry -> entry.getValue().learner())

@@ -26,7 +26,8 @@ public final class Replacements {
         : view.status().lastReplacement();
   }
 
-  /// The replacement in flight, until the old member and its volume are gone.
+  /// The running replacement operation. A replacement counts as running until the old member and
+  /// its volume are gone.
   public static Optional<OperationStatus> currentReplacement(ClusterView view) {
     return Optional.ofNullable(view.status().operation())
         .filter(operation -> operation.type() == OperationStatus.Type.REPLACE_MEMBER);

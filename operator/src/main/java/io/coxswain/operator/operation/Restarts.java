@@ -26,7 +26,7 @@ public final class Restarts {
 
   private Restarts() {}
 
-  /// Why no healthy member may restart now.
+  /// Why no healthy member may restart now; empty if one may.
   public static Optional<String> reasonToWait(Situation situation) {
     return StabilityGate.checkForDisruption(situation, "the next member restarts")
         .or(() -> {

@@ -8,7 +8,8 @@ import io.coxswain.operator.event.Reason;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Reports an import from etcd as in progress until its switchover.
+/// Reports an import from etcd as in progress until clients have been switched over to this
+/// cluster.
 final class AwaitSwitch implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(5);
 

@@ -24,7 +24,8 @@ final class ManageUsers implements Rule {
   @Override
   public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
-    // An import, a standby and a site that is not the owner get their users from elsewhere.
+    // Do not apply the spec's users if the cluster gets its users from elsewhere: from the source
+    // etcd of an import, from the primary of a standby, or from the owner site.
     Optional<UserPlan> plan =
         Imports.isImporting(view) || Standbys.inheritsUsers(view) || !SiteOwner.isThisSite(view)
             ? Optional.empty()

@@ -95,8 +95,8 @@ public class Planner {
       return List.of();
     }
     Situation situation = Situation.of(view, settings, refused);
-    // Only StoreTaskRule and the rules that stop later rules can delay a task, so only their waits
-    // appear in the task's status.
+    // A task's status shows only the waits that can delay the task: those of StoreTaskRule and of
+    // the rules that stop later rules.
     Decision reported =
         RULES.stream()
             .filter(rule -> rule.stopsLaterRules() || rule instanceof StoreTaskRule)

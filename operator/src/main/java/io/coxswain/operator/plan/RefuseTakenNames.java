@@ -56,8 +56,8 @@ final class RefuseTakenNames implements Rule {
             .formatted(secret.name(), view.names().namespace(), all));
   }
 
-  /// An adopted StatefulSet is recreated, because its immutable PVC template names the earlier
-  /// StoreCluster.
+  /// Deletes an earlier StoreCluster's StatefulSet, without its pods, so that it is recreated. It
+  /// cannot be reused, because its immutable PVC template names the earlier StoreCluster.
   private static Decision recreateStatefulSet(StatefulSetView set) {
     return new Decision.Act(
         new Step.OrphanPods(set),

@@ -47,7 +47,7 @@ final class RestoreFirstMember implements Rule {
     return Restores.bootstrapRestoreId(view)
         .flatMap(id -> beginBootstrapRestore(situation, id))
         .or(() -> stopPreviousCluster(view))
-        // Clients are waiting, so the first member starts before the restore pod is cleaned up.
+        // Start the first member before deleting the restore pod, because clients are waiting.
         .or(() -> startFirstMember(view))
         .or(() -> removeSurplusPod(view, running))
         .or(() -> running.map(restore -> continueRestore(view, restore)));

@@ -88,8 +88,9 @@ public final class PublishPeerUrls implements Rule {
                 changeMessage(pod, url)));
   }
 
-  /// Why the change must wait. This operator cannot test a URL from the other sites, so their
-  /// members must first have connected to the URL that was changed last.
+  /// Why the next peer URL change must wait; empty if it need not. This operator cannot test
+  /// whether a URL is reachable from the other sites. It therefore waits until their members have
+  /// connected to the URL that it changed last.
   private static Optional<String> reasonToWait(Situation situation, MemberReport.Listed member) {
     return Sites.remoteMembers(situation.view()).isEmpty() || !situation.isHealthy(member)
         ? Optional.empty()

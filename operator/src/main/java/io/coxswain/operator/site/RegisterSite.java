@@ -16,7 +16,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Keeps this site's entry in the sites' record up to date, and the shared settings if it is the owner.
+/// Keeps this site's entry up to date in the record that all sites share. The owner site also
+/// publishes the shared settings there.
 public final class RegisterSite implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 

@@ -27,11 +27,12 @@ import java.util.Optional;
 ///
 /// A turn never expires, because a site whose operator is down keeps its relaxed PDB.
 public final class Turns {
-  /// How long a site may keep an idle turn open while another site waits. This gives a node drain
-  /// several attempts, because it retries its eviction every five seconds.
+  /// How long a site may keep its turn open without taking a step while another site waits. This
+  /// gives a node drain several attempts, because a drain retries its eviction every five seconds.
   private static final Duration SLICE = Duration.ofSeconds(30);
 
-  /// After a contended turn, a site waits this long before it takes the next one.
+  /// How long a site waits before taking another turn, if another site was waiting for its last
+  /// turn.
   private static final Duration YIELD = Duration.ofSeconds(15);
 
   /// How long a site waits for a stopped voter to return before it ends its turn anyway. By then
@@ -160,7 +161,8 @@ public final class Turns {
     boolean stopping =
         pod.filter(found -> found.deleting() && !FreshVolume.isStuck(view, found)).isPresent();
     boolean healthy = isHealthy(situation, name);
-    // The leader notices a stopped member only after an election timeout.
+    // The leader notices a stopped member only after an election timeout, so trust its "healthy"
+    // only if the member also responds to the operator.
     boolean leaderViewAccurate = !healthy || view.report(name).isPresent();
     return !stopping
         && ((view.isReady(name) && healthy)

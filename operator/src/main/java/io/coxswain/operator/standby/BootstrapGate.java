@@ -56,7 +56,8 @@ public final class BootstrapGate {
         view.sources().secrets().containsKey(spec.credentialsSecretName())
             ? REPLICATOR_START_MAX
             : SECRET_WAIT_MAX;
-    // The condition must record the check first, or the unchecked start would not be reported.
+    // Bootstrap without a response only after the condition has recorded CheckingRemote. Otherwise
+    // the status would never report that the cluster started unchecked.
     boolean unanswered =
         earlier.hasReason(Reason.CHECKING_REMOTE)
             && (verdict == BootstrapVerdict.REMOTE_SILENT || earlier.hasLasted(waitMax));

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /// Checks the expiry of the client certificates with which the clusters of a pair call each other.
-/// They are copies, which no operator renews.
+/// The user copies these certificates between the sites, so no operator renews them.
 public final class CopiedCertificate {
   /// How long before expiry the warning starts. The other site's operator renews the original 40
   /// days before it expires.

@@ -7,7 +7,8 @@ import io.coxswain.operator.view.ClusterView;
 public final class ReplicatorMessages {
   private ReplicatorMessages() {}
 
-  /// Replaces directories with their Secrets, flags with their fields, and commands with those of the plugin.
+  /// Translates the replicator's terms to Kubernetes: mount directories become Secret names, flags
+  /// become spec fields, and its commands become `kubectl coxswain` commands.
   public static String translate(ClusterView view, String message) {
     StandbySpec spec = view.spec().standby();
     if (spec == null) {

@@ -50,8 +50,8 @@ record FenceTask(String uid, StoreTaskSpec.Fence spec) implements TaskOperation 
                 : ReplicatorRequest.awaitReplicator(view));
   }
 
-  /// The replicator's takeover report. Release 0.3 sends none, and must not get a fence request,
-  /// which it would mistake for a switchover.
+  /// The replicator's takeover report. A replicator of release 0.3 sends no such report. It must
+  /// not get a fence request, which it would mistake for a switchover.
   private static Optional<TakeoverReport> takeoverReport(ClusterView view) {
     return ReplicatorRequest.replicatorReport(view)
         .filter(ReplicatorReport::hasTakeover)

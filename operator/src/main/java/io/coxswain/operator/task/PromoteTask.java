@@ -14,8 +14,9 @@ import io.coxswain.operator.view.ClusterView;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Requests a promotion from the replicator. A replicator that has restarted gets the request again, unless the cluster has been promoted
-/// since the task started: the other site may have taken over again in the meantime.
+/// Requests a promotion from the replicator. If the replicator restarts, the task repeats the
+/// request. It does not repeat it if this cluster has been promoted since the task started, because
+/// the other site may have taken over again in the meantime.
 record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskOperation {
   @Override
   public TaskVerdict begin(Situation situation) {
@@ -84,7 +85,8 @@ record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskOperat
       return progress.get();
     }
     if (!Objects.equals(begun.promotionIndex(), promotionIndex(report))) {
-      // The index is 0 after fencing, which clears the record of the last promotion.
+      // The promotion index has changed since the task started. Either this cluster was promoted,
+      // or it was fenced, which resets the index to 0.
       return promotionIndex(report) == 0
           ? new TaskVerdict.End(Phase.FAILED, "the other cluster has fenced this one")
           : new TaskVerdict.End(

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 /// unresponsive voter must be known not to serve, because it could otherwise serve clients
 /// alongside the survivor.
 record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskOperation {
-  /// A healthy member responds within this time after it starts.
+  /// The time within which a healthy member responds after it starts.
   private static final Duration START_MAX = Duration.ofMinutes(1);
 
   /// How long to wait for a member to restart often enough to prove that its volume is empty.
@@ -255,7 +255,8 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskOperat
     }
     Optional<NodeView> node = pod.node().map(view.nodes()::get);
     boolean off = node.filter(NodeView::outOfService).isPresent();
-    // A reachable kubelet reports the pod as not ready, so it gets no clients.
+    // A pod that is not ready gets no clients. The readiness is reliable only while the pod's
+    // kubelet is reachable.
     boolean idle = !pod.ready() && node.filter(NodeView::reachable).isPresent();
     return pod.running() && !off && !idle
         ? Optional.of(

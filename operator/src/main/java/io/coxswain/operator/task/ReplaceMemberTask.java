@@ -25,7 +25,8 @@ import java.util.Optional;
 /// [io.coxswain.operator.plan.membership.ScaleByOne] adds a new member. The task records the old member's ID,
 /// which is never reused, so it cannot remove the replacement.
 record ReplaceMemberTask(ReplaceMember spec) implements TaskOperation {
-  /// With fewer voters, only one copy would remain while the new member catches up.
+  /// The minimum number of voters for a replacement. With fewer, only one copy of the data would
+  /// remain while the new member catches up.
   private static final int VOTERS_MIN = 3;
 
   private static final String NO_LEADER =
@@ -124,7 +125,8 @@ record ReplaceMemberTask(ReplaceMember spec) implements TaskOperation {
           "%s is replaced when the other members form a quorum without it; unhealthy: %s"
               .formatted(spec.member(), String.join(", ", health.unhealthyPods(situation.view()))));
     }
-    // No pod is ready under the CORRUPT alarm, so waiting for stable members would never end.
+    // Skip these checks for a corrupt member. No pod is ready under the CORRUPT alarm, so the wait
+    // for stable members would never end.
     return isHealthy && !CorruptAlarms.isRaisedFor(situation.view(), id)
         ? checkTerminatingVolumes(situation.view())
             .or(() -> StabilityGate.checkForDisruption(situation, spec.member() + " is replaced"))

@@ -36,7 +36,8 @@ public final class SucceededTasks implements Rule {
         .map(Decision.class::cast);
   }
 
-  /// The next step that records a task which has just succeeded; empty if it is recorded or harmless.
+  /// The next step in recording a task that has just succeeded; empty if the task is already
+  /// recorded or is not destructive.
   static Optional<Decision.Act> planRecordSuccess(ClusterView view, TaskView task, Begun begun) {
     String line = begun.at() + nameAndSpecHash(task) + hash(task.repeat());
     return isDestructive(task.spec())

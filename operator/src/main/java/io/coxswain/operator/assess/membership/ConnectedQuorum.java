@@ -16,7 +16,8 @@ public final class ConnectedQuorum {
   private final List<MemberReport.Listed> listed;
   private final List<BrokenLink> broken;
 
-  /// This StoreCluster's voters whose pods are ready or about to become ready.
+  /// The voters that a drain could evict: this StoreCluster's voters whose pods are ready or about
+  /// to become ready.
   private final Set<MemberId> evictable = new HashSet<>();
 
   private ConnectedQuorum(ClusterView view, Health health) {

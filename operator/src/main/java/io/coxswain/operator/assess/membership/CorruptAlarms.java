@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The CORRUPT alarm. It rejects all writes and fails every member's readiness probe, until a person disarms it.
+/// Interprets the CORRUPT alarm. While the alarm is active, the cluster rejects all writes and
+/// every member fails its readiness probe. A person must disarm it.
 public final class CorruptAlarms {
   /// The member ID that the alarm carries when no majority of members has equal data.
   private static final MemberId UNKNOWN = new MemberId(0);

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 /// @param healthy the voters that are recently active, keep up with the leader's log, and are not
 ///     sick
 public record Health(Set<MemberId> voters, Set<MemberId> healthy) {
-  /// A voter further behind than this could not help to commit soon.
+  /// The maximum lag of a healthy voter, in log entries. A voter that is further behind would need
+  /// too long to acknowledge new entries.
   public static final long LAG_ENTRIES_MAX = 5000;
 
   public Health {

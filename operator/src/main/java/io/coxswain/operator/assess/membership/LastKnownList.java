@@ -55,8 +55,8 @@ public final class LastKnownList {
   }
 
   /// Derives the members' pod names from the PVCs. A member ID on any PVC proves that a cluster
-  /// existed. All PVCs with data then count, because some may not be annotated yet, and an extra
-  /// pod is harmless.
+  /// existed. In that case every PVC that may hold data counts as a member's, because some PVCs may
+  /// not be annotated yet and starting an extra pod is harmless.
   private static List<String> podNamesFromVolumes(ClusterView view) {
     List<VolumeView> ours =
         view.volumes().values().stream()

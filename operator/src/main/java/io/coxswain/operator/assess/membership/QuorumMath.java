@@ -23,8 +23,8 @@ public final class QuorumMath {
     return healthy - 1 >= quorum(voters);
   }
 
-  /// Whether a dead voter may be removed: the change commits, and those left have a quorum among
-  /// them, `H >= (V-1)/2 + 1`.
+  /// Whether a dead voter may be removed. The removal must be able to commit, and the remaining
+  /// voters must have a quorum: `H >= (V-1)/2 + 1`.
   public static boolean mayRemoveDead(int voters, int healthy) {
     return voters > 1 && canCommit(voters, healthy) && healthy >= quorum(voters - 1);
   }

@@ -27,9 +27,9 @@ public final class SickMembers {
     return matchingFollowers(view, member -> names.contains(member.name()));
   }
 
-  /// The followers that must not become the leader, because the members would transfer leadership
-  /// away from them again. They include a follower with more wrong-MTU findings than the leader,
-  /// even if no entry has been blocked yet.
+  /// The followers that must not become the leader, because the members' own leader placement would
+  /// transfer leadership away from them again. A follower with more wrong-MTU findings than the
+  /// leader is included, even if the MTU has not blocked any entry yet.
   public static Set<MemberId> ineligibleToLead(ClusterView view) {
     // Ignore the reports of sick members, which cannot tell their own faults from those of others.
     Set<MemberId> reported =

@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The feature levels of a cluster, from its members' reports and from the status for those that do not respond.
+/// Determines a cluster's feature levels from its members' reports. For members that do not
+/// respond, it relies on the levels recorded in the status.
 public final class FeatureLevels {
   private FeatureLevels() {}
 
@@ -33,7 +34,8 @@ public final class FeatureLevels {
         .max(Comparator.naturalOrder());
   }
 
-  /// Whether [#activeLevel] is up to date: a leader confirms it, or the operator has not begun to raise the recorded level.
+  /// Whether [#activeLevel] is known to be up to date. That is the case if there is a confirmed
+  /// leader, or if the status records a level and the operator has not begun to raise it.
   static boolean isActiveLevelCertain(ClusterView view) {
     return view.confirmedLeader().isPresent()
         || recordedLevel(view).filter(level -> !Boolean.TRUE.equals(level.raising())).isPresent();

@@ -13,8 +13,9 @@ public record Release(int major, int minor) implements Comparable<Release> {
   private static final Pattern VERSION =
       Pattern.compile("v?([0-9]{1,3})\\.([0-9]{1,6})(?:[.-].*)?");
 
-  /// The oldest release that reads the data of each feature level. A release that adds a level adds
-  /// an entry. Level 1 starts at 0.2, because 0.2 changed the data format without a level.
+  /// The oldest release that can read the data of each feature level. Add an entry when a release
+  /// adds a level. Level 1 maps to 0.2 instead of 0.1, because 0.2 changed the data format without
+  /// adding a level.
   private static final Map<Integer, Release> OLDEST_BY_LEVEL =
       Map.of(1, new Release(0, 2), 2, new Release(0, 3), 3, new Release(0, 4));
 

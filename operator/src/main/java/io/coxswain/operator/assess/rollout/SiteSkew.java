@@ -10,7 +10,8 @@ import java.util.function.Predicate;
 public final class SiteSkew {
   private SiteSkew() {}
 
-  /// Why this site must not move to a version. A step towards another site's version is allowed, so that an existing skew can be fixed.
+  /// Why this site must not update to the target version; empty if it may. An update that brings it
+  /// closer to another site's version is allowed, so that an existing skew can be fixed.
   static Optional<String> updateRefusal(ClusterView view, VersionStatus wanted, Release target) {
     return Release.parse(wanted.current())
         .flatMap(current ->

@@ -23,7 +23,7 @@ public final class StoreFlags {
 
   private StoreFlags() {}
 
-  /// The flags that the spec sets. A change of them restarts the members.
+  /// The flags that the spec sets. Changing them restarts the members.
   public static List<String> fromSpec(StoreClusterSpec spec) {
     Optional<StoreSpec> store = Optional.ofNullable(spec.store());
     return Stream.of(
@@ -46,7 +46,7 @@ public final class StoreFlags {
   public static List<String> of(ClusterView view) {
     List<String> flags = new ArrayList<>(fromSpec(view.spec()));
     if (imageRelease(view).filter(release -> release.isBefore(RELEASE_0_4)).isPresent()) {
-      // Older releases exit on these unknown flags.
+      // Omit these flags for older releases, which do not know them and would exit.
       flags.removeAll(List.of(NO_REDIRECT, OPTIONAL_CERTIFICATES));
     }
     flags.addAll(siteFlags(view));
@@ -87,9 +87,9 @@ public final class StoreFlags {
         .flatMap(Release::parse);
   }
 
-  /// Whether the periodic corruption check is on by default. It is only for clusters that were
-  /// created with it, because the CORRUPT alarm stops a cluster, and an upgrade must not cause
-  /// that.
+  /// Whether the periodic corruption check is on by default. The default is on only for clusters
+  /// that were created with that default. Upgrading an older cluster must not enable the check,
+  /// because a CORRUPT alarm would stop the cluster.
   public static boolean checksCorruptionByDefault(ClusterView view) {
     return view.genesis().map(GenesisView::checksCorruption).orElseGet(() -> !view.hasFormed());
   }

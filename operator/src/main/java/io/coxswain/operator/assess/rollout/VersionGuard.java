@@ -99,7 +99,7 @@ public final class VersionGuard {
                 .orElse("the newer version"));
   }
 
-  /// The field that names the version.
+  /// The path of the spec field that selects the version, for messages.
   private String versionFieldPath() {
     ImageSpec image = view.spec().image();
     return image != null && version.equals(image.tag()) ? "spec.image.tag" : "spec.version";

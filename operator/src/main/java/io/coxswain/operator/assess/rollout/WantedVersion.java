@@ -57,7 +57,7 @@ public final class WantedVersion {
             new Defaults(recordedVersion.target(), defaults(recordedVersion).repository()));
   }
 
-  /// Whether the spec asks for another image than the one in status.
+  /// Whether the spec asks for a different image than the one recorded in the status.
   public static boolean changesImage(ClusterView view) {
     VersionStatus recordedVersion = view.status().version();
     return recordedVersion != null
@@ -97,7 +97,8 @@ public final class WantedVersion {
         .build();
   }
 
-  /// Derives the defaults from the image if an older operator did not record them.
+  /// The default version and image repository recorded in the status. If an older operator did not
+  /// record them, they are derived from the recorded image.
   private static Defaults defaults(VersionStatus recordedVersion) {
     Defaults known = recordedVersion.defaults();
     return known != null

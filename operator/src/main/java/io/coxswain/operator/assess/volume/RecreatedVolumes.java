@@ -12,8 +12,9 @@ import java.util.Optional;
 public final class RecreatedVolumes {
   private RecreatedVolumes() {}
 
-  /// The UID of the PVC that holds the data of a pod's member, for `status.members[].volumeUid`. It changes only for a member that has
-  /// not started yet or that responds from another PVC, such as one restored from a VolumeSnapshot.
+  /// The UID of the PVC that holds the data of a pod's member, for `status.members[].volumeUid`. A
+  /// recorded UID is replaced only if the member has not started yet, or if it responds while
+  /// running on another PVC, such as a PVC restored from a VolumeSnapshot.
   public static Optional<String> dataVolumeUid(ClusterView view, String pod, String memberId) {
     boolean responds =
         view.report(pod)

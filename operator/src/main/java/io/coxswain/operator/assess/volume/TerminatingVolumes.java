@@ -100,7 +100,8 @@ public final class TerminatingVolumes {
   }
 
   /// Whether a member is unhealthy while a healthy quorum runs on intact PVCs. Such a member may be
-  /// restarted: that may be the only fix, and a migration would wait for it to become healthy.
+  /// restarted although its PVC is Terminating. A restart may be the only fix, and its data cannot
+  /// be migrated instead, because a migration waits until all members are healthy.
   private static boolean isUnhealthyWithQuorumIntact(ClusterView view, Health health, String pod) {
     Set<String> healthy =
         view.membersByPod().entrySet().stream()

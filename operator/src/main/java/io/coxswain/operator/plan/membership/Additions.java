@@ -28,8 +28,8 @@ final class Additions {
 
   private static final Duration PAUSE_RECHECK = Duration.ofSeconds(10);
 
-  /// The restart count from which recreating the pod is faster than waiting for the kubelet's
-  /// backoff.
+  /// Once a pod has restarted this often, recreating it is faster than waiting for the kubelet's
+  /// restart backoff.
   private static final int SLOW_FROM_RESTARTS = 2;
 
   private Additions() {}
@@ -88,9 +88,10 @@ final class Additions {
                 "recreating pod %s so that it joins with the current TLS settings".formatted(pod)));
   }
 
-  /// Recreates a crash-looping pod before its member is added. A pod without a member exits at
-  /// every start, and the StatefulSet keeps it while a higher ordinal has a member. The kubelet
-  /// waits up to five minutes between restarts, but starts a new pod at once.
+  /// Recreates a crash-looping pod before its member is added. A pod that is not in the member list
+  /// exits at every start, and the StatefulSet must keep that pod as long as a pod with a higher
+  /// ordinal has a member. The kubelet waits up to five minutes between restarts, but starts a new
+  /// pod immediately.
   private static Optional<Decision> endCrashLoop(ClusterView view, String pod) {
     return Optional.ofNullable(view.pods().get(pod))
         .filter(found -> !found.deleting() && found.restarts() >= SLOW_FROM_RESTARTS)
@@ -126,7 +127,8 @@ final class Additions {
 
   private static Optional<Decision> handleLeftoverVolume(ClusterView view, VolumeView leftover) {
     if (leftover.isDeleting()) {
-      // A deleted PVC stays Terminating until its pod, which has no member, is gone.
+      // A deleted PVC stays Terminating as long as its pod exists. The pod has no member, so it can
+      // be deleted too.
       return Optional.of(
           FreshVolume.planNextStep(view, leftover, Reason.SCALING_OUT, "its member was removed"));
     }

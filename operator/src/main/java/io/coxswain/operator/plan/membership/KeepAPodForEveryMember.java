@@ -15,7 +15,7 @@ import java.util.Optional;
 /// Scales the StatefulSet up to cover the member list, because a member without a pod cannot vote.
 /// This is also how a new member gets its pod after it is added to the list.
 public final class KeepAPodForEveryMember implements Rule {
-  /// A healthy member responds within this time after its pod is created.
+  /// The time within which a healthy member responds after its pod is created.
   private static final Duration START_MAX = Duration.ofMinutes(2);
 
   private static final Duration RECHECK = Duration.ofSeconds(2);
@@ -33,8 +33,8 @@ public final class KeepAPodForEveryMember implements Rule {
   }
 
   /// While the member list is unknown, waits for a member that is starting or reports another
-  /// cluster ID. It may be the survivor of a quorum recovery. Starting the other members would then
-  /// revive the old cluster, and clients would reach both.
+  /// cluster ID. That member may be the survivor of a quorum recovery. Starting the other members
+  /// would then revive the old cluster, and clients would reach both.
   private static Optional<Decision> awaitPossibleSurvivor(ClusterView view) {
     return view.pods().values().stream()
         .filter(pod -> isStarting(view, pod) || isInAnotherCluster(view, pod))

@@ -47,9 +47,9 @@ public final class ReplaceLostMember implements Rule {
         : Optional.empty();
   }
 
-  /// Whether a replacement may begin. It interrupts other operations, because they may be waiting
-  /// for the lost member and can be planned again. It waits only for the cleanup of a removed
-  /// member, because an interrupted cleanup would never resume.
+  /// Whether a replacement may begin. A replacement interrupts other operations, because they may
+  /// be waiting for the lost member and can be planned again. It does not interrupt the cleanup
+  /// after a member's removal, which would never resume.
   private static boolean mayBegin(ClusterView view) {
     return Removals.awaitingCleanup(view).isEmpty();
   }

@@ -23,8 +23,8 @@ import java.util.Optional;
 /// Promotes a learner once the leader's match index shows that it has caught up. Removes a learner
 /// that is inactive or unreachable after the join deadline, because it would block all later changes.
 public final class TendLearner implements Rule {
-  /// How long a learner must stay caught up. A single observation may fall into a pause in the
-  /// writes.
+  /// How long a learner must stay caught up before it is promoted. A single observation is not
+  /// enough, because even a slow learner catches up during a pause in the writes.
   static final long CAUGHT_UP_FOR_MILLIS = 1000;
 
   private static final Duration RECHECK = Duration.ofSeconds(1);
@@ -47,8 +47,8 @@ public final class TendLearner implements Rule {
               .map(why -> awaitReachability(situation, pod, member, why))
               .orElseGet(() -> promote(situation, pod, member)));
     }
-    // An active learner is kept however long it takes, because a replacement would start from
-    // scratch.
+    // Keep an active learner however long it takes to catch up, because a replacement would start
+    // from scratch.
     return Optional.of(
         removeIfOverdue(situation, pod, member)
             .filter(_ -> !isRecentlyActive(situation.view(), member))

@@ -9,7 +9,8 @@ import io.coxswain.operator.view.ClusterView;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Stops every step that would discard a member which exits with `FORMAT_TOO_NEW`, or its volume, unless a StoreTask asks to replace it.
+/// Blocks every step that would discard a member that exits with `FORMAT_TOO_NEW`, or that member's
+/// volume. The exception is a replacement that a StoreTask requests.
 public final class NewerFormatGuard {
   private NewerFormatGuard() {}
 

@@ -83,9 +83,9 @@ public final class MigrateVolumes implements Rule {
                 "PVC %s was never bound; recreating it".formatted(volume.name())));
   }
 
-  /// Migrates the next member. If the temporary extra member has an outdated volume, it goes first,
-  /// to prove that new volumes can be provisioned. The exception is while another member's PVC is
-  /// Terminating, when the extra member's copy of the data is kept.
+  /// Migrates the next member. If the temporary extra member has an outdated volume, it is migrated
+  /// first, to prove that new volumes can be provisioned. However, a member whose PVC is
+  /// Terminating goes before the extra member, so that the extra member's copy of the data is kept.
   private static Optional<Decision> migrateNextMember(Situation situation) {
     ClusterView view = situation.view();
     int replicas = view.spec().wantedReplicas();

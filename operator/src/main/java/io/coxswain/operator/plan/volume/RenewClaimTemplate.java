@@ -11,8 +11,10 @@ import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.StatefulSetView;
 import java.util.Optional;
 
-/// After `spec.storage.size` has grown, recreates the StatefulSet around its running pods, because its PVC template is immutable. It does
-/// not wait for health, and precedes the rules that replace a member: a replacement must not get a volume of the old size.
+/// Recreates the StatefulSet after `spec.storage.size` has grown, because its PVC template is
+/// immutable. The pods keep running. This rule does not wait for the members to be healthy, and
+/// runs before the rules that replace a member, so that a replacement does not get a volume of the
+/// old size.
 public final class RenewClaimTemplate implements Rule {
   @Override
   public Optional<Decision> evaluate(Situation situation) {

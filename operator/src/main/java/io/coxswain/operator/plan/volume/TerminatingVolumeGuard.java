@@ -10,8 +10,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Holds back any rule's step that would stop a pod with a needed copy on a Terminating PVC
-/// ([TerminatingVolumes]), or that would remove the last voter whose PVC is not Terminating.
+/// Holds back two kinds of step, from any rule: stopping a pod whose Terminating PVC holds data
+/// that the cluster still needs ([TerminatingVolumes]), and removing the last voter whose PVC is
+/// not Terminating.
 public final class TerminatingVolumeGuard {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 
