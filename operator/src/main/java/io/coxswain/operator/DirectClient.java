@@ -9,15 +9,16 @@ import io.fabric8.kubernetes.client.http.Interceptor;
 /// proxy.
 ///
 /// Administrators often inject `HTTPS_PROXY` and `NO_PROXY` into every pod. By default the client
-/// reads them: it fails to start on a missing port or a space, and otherwise sends the operator's
-/// token to a machine outside the cluster.
+/// reads these variables. It then fails to start if a value lacks a port or contains a space, and
+/// otherwise sends the operator's token to a machine outside the cluster.
 public final class DirectClient {
-  /// Longer than the default admission webhook timeout of 10 s, so that the operator receives the
-  /// API server's error, which names the webhook that timed out.
+  /// The timeout of a request to the API server. It is longer than the default admission webhook
+  /// timeout of 10 s, so that the operator receives the API server's error, which names the webhook
+  /// that timed out.
   private static final int REQUEST_TIMEOUT_MILLIS = 12_000;
 
-  /// One retry is enough, because reconciles are retried too. More would keep the operator from
-  /// reporting an HTTP 500 within half a minute.
+  /// One retry is enough, because reconciles are retried too. With more retries, the operator would
+  /// need over half a minute to report an HTTP 500.
   private static final int RETRIES = 1;
 
   private DirectClient() {}

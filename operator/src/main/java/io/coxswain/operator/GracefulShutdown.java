@@ -12,20 +12,21 @@ import org.slf4j.LoggerFactory;
 
 /// The shutdown hook: waits for the running reconciles, and then releases the Lease.
 ///
-/// At the timeout the process exits and leaves the Lease to expire, because a request of an
-/// unfinished reconcile may still take effect. The next leader recovers as from a crash.
+/// If the reconciles do not finish within the timeout, the process exits without releasing the
+/// Lease, because a request of an unfinished reconcile may still take effect. The next leader
+/// recovers as from a crash.
 record GracefulShutdown(
     Operator operator, StoreClusterController controller, LeaderElection election) {
   private static final Logger LOG = LoggerFactory.getLogger(GracefulShutdown.class);
 
   /// The shutdown timeout. It must be shorter than the chart's `terminationGracePeriodSeconds`. It
-  /// must also pass before the Lease expires, because Lease renewals stop when the shutdown begins.
+  /// must also end before the Lease expires, because Lease renewals stop when the shutdown begins.
   private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
   static void configure(ConfigurationServiceOverrider overrider) {
     overrider
-        // Set JOSDK's timeout so high that the process exits first. At this timeout, JOSDK would
-        // interrupt the reconciles and return without waiting for them.
+        // Set JOSDK's timeout so high that the process exits first. When its timeout expires, JOSDK
+        // interrupts the reconciles and returns without waiting for them.
         .withReconciliationTerminationTimeout(Duration.ofHours(1))
         .withCloseClientOnStop(false);
   }

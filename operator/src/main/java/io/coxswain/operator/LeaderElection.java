@@ -14,15 +14,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Elects the operator replica that reconciles: the holder of a Lease. The others stand by.
+/// Elects the operator replica that reconciles: the holder of a Lease. The other replicas stand by.
 ///
-/// The holder renews the Lease every 2 seconds, and the Lease expires after 15. The holder exits
-/// when it finds another holder, or when renewals have failed for 10 seconds. It checks that only
-/// between attempts, and an attempt at a silent API server lasts until its requests time out. The
-/// exit then takes about half a minute, so a standby can take over before it.
+/// The holder renews the Lease every 2 seconds, and the Lease expires after 15 seconds. The holder
+/// exits when it finds another holder, or when renewals have failed for 10 seconds. It checks this
+/// only between renewal attempts. If the API server does not respond, an attempt lasts until its
+/// requests time out, and the holder exits only after about half a minute. A standby can take over
+/// before then, so two replicas may briefly reconcile at once.
 ///
-/// Operators of two Helm releases have a Lease each, and can also overlap. Both overlaps are
-/// harmless, because every write carries a precondition.
+/// The operators of two Helm releases each have their own Lease, so they can also reconcile at
+/// once. Both cases are harmless, because every write carries a precondition.
 final class LeaderElection {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
 

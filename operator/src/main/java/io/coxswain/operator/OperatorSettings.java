@@ -134,7 +134,7 @@ record OperatorSettings(
           return value;
         }
       } catch (NumberFormatException notANumber) {
-        // Reported by the exception below.
+        // The exception below reports this case too.
       }
       throw new IllegalArgumentException(
           "%s is '%s', but must be a whole number from %d to %d"

@@ -19,7 +19,8 @@ import java.util.TreeMap;
 /// The changes that synchronize a cluster's StoreBackups with the contents of its backup storage.
 ///
 /// @param request the UIDs of the StoreBackups to request from the agent
-/// @param create the IDs of scheduled snapshots that lack a StoreBackup, by the name to give it
+/// @param create the IDs of the scheduled snapshots that lack a StoreBackup, keyed by the name of
+///     the StoreBackup to create
 public record BackupRecords(
     List<String> request,
     Map<String, String> create,

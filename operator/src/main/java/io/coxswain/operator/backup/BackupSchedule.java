@@ -15,7 +15,8 @@ public final class BackupSchedule {
 
   private BackupSchedule() {}
 
-  /// Why the agent would exit on the spec's schedule; empty if it is valid or absent.
+  /// An error message if the spec's schedule is invalid, which would make the agent exit; empty if
+  /// the schedule is valid or absent.
   public static Optional<String> validationError(ClusterView view) {
     return Optional.ofNullable(view.spec().backup())
         .map(BackupSpec::schedule)

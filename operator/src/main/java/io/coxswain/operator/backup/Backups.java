@@ -62,8 +62,8 @@ public final class Backups {
     return agentPod(view).flatMap(found -> found.report(AgentReport.class));
   }
 
-  /// Computes `status.backup`. It is null only once the agent has been deleted, because a non-null
-  /// status tells the operator to keep observing the agent.
+  /// Computes `status.backup`. The result is null only once the agent has been deleted, because a
+  /// non-null status tells the operator to keep observing the agent.
   public static @Nullable BackupStatus status(ClusterView view) {
     ObjectView.Key agent = AuxiliaryPod.BACKUP.deploymentKey(view.names());
     if (view.spec().backup() == null

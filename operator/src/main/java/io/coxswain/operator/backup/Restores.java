@@ -76,8 +76,9 @@ public final class Restores {
     return Fingerprint.of(cause).substring(0, ID_LETTERS);
   }
 
-  /// The value of `coxswain-store restore --users`. An import keeps etcd's users, and accepts
-  /// enabled authentication only with TLS, because the operator authenticates by certificate.
+  /// The value of `coxswain-store restore --users`. An import keeps etcd's users. If etcd has
+  /// authentication enabled, the import is accepted only with TLS, because the operator
+  /// authenticates with a certificate.
   public static String usersFlag(ClusterView view) {
     AuthSpec auth = view.spec().auth();
     if (Imports.isImporting(view) || auth == null) {

@@ -12,8 +12,8 @@ import java.util.Optional;
 /// The part of an in-place restore that runs while the members serve: a pod on the first member's node fetches the backup, checks it, and writes
 /// it next to that member's data.
 public final class Staging {
-  /// The number of restarts that a restore pod gets. A retry can succeed, for example after a mesh
-  /// proxy has started.
+  /// The number of restarts after which a restore pod counts as failed. A retry can succeed, for
+  /// example after a service mesh proxy has started.
   private static final int RESTARTS_MAX = 2;
 
   /// The start timeout of a pod for which Kubernetes reports why it cannot start.

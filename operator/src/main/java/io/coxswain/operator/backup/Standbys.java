@@ -32,9 +32,9 @@ public final class Standbys {
     return role(view).filter(role -> role != Role.PRIMARY).isPresent();
   }
 
-  /// Whether the operator leaves the users replicated from the other cluster unchanged. That
-  /// includes a promoted cluster without `spec.auth`, where removing them would disable
-  /// authentication.
+  /// Whether the operator leaves the users unchanged because they were replicated from the other
+  /// cluster. This holds for a standby or fenced cluster. It also holds for a promoted cluster
+  /// without `spec.auth`, because removing its users would disable authentication.
   public static boolean inheritsUsers(ClusterView view) {
     return rejectsWrites(view) || (view.spec().standby() != null && view.spec().auth() == null);
   }

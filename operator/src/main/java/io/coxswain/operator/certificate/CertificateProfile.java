@@ -43,8 +43,8 @@ public record CertificateProfile(List<String> hosts, List<String> required, Set<
     serviceNames(names, names.clientService()).forEach(hosts::add);
     hosts.addAll(members);
     Optional.ofNullable(view.spec().tls()).map(TlsSpec::wantedHosts).ifPresent(hosts::addAll);
-    // Request only names from the spec from an external issuer. Its policy may reject the load
-    // balancer's address, which would stop all renewals.
+    // If an external issuer signs the certificate, request only the names in the spec. The issuer's
+    // policy may reject the load balancer's address, which would stop all renewals.
     List<String> external =
         plane.source(view.spec()).isPresent()
             ? view.spec().wantedClientService().wantedAdvertisedAddresses()

@@ -77,7 +77,8 @@ record ManagedCa(KeyedCertificate signer, List<X509Certificate> trusted, SecretV
   }
 
   /// The time from which a certificate is replaced even if the new CA may not be trusted everywhere
-  /// yet. It is a twelfth of the lifetime before expiry, but at most 10 days.
+  /// yet. That time precedes the expiry by a twelfth of the certificate's lifetime, or by 10 days
+  /// if that is less.
   static Instant renewalDeadline(X509Certificate certificate) {
     return Collections.max(
         List.of(

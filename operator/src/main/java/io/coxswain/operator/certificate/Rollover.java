@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Rotates the CA of the server or peer certificate without failed connections. The new CA is first
-/// added to the trust bundles. After the trust delay the members present its certificate, and after
-/// a second delay the old CA is removed. The state is stored in the certificate's Secret, so both
-/// change atomically.
+/// added to the trust bundles. After the trust delay the members present a certificate from the new
+/// CA, and after a second delay the old CA is removed. The state is stored in the certificate's
+/// Secret, so the state and the certificate change atomically.
 ///
 /// @param presented holds the certificate and key that the members present
 /// @param established the CAs whose trust delay has passed

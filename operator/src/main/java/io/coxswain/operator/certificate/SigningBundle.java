@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The entries of the client CA's Secret for a program that issues its own client certificates, such
-/// as Kamaji. It signs with the bundle's first certificate, and verifies the members with the rest.
+/// The entries of the client CA's Secret for a program that issues its own client certificates,
+/// such as Kamaji. That program signs with the bundle's first certificate, and verifies the members
+/// with the rest.
 ///
 /// Kamaji reissues its certificates as soon as the bundle changes. During a rotation, the bundle
 /// therefore keeps the previous CA and its key until the members trust the new one.

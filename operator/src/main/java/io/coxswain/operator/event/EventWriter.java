@@ -43,7 +43,6 @@ public final class EventWriter {
   /// The StoreCluster that an Event is about.
   public record Subject(String namespace, String name, String uid) {}
 
-  /// Emits a Normal Event.
   public void emitNormal(Subject subject, Reason reason, String message) {
     sink.accept(buildEvent(subject, "Normal", reason, message));
   }

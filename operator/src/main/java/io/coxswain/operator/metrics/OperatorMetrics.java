@@ -34,7 +34,6 @@ public final class OperatorMetrics implements AutoCloseable {
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final JvmGcMetrics collections = new JvmGcMetrics();
 
-  /// @param version the operator's version
   public OperatorMetrics(String version) {
     registry.config().meterFilter(new Buckets());
     new JvmMemoryMetrics().bindTo(registry);

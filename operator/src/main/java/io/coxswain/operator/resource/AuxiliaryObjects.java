@@ -36,7 +36,7 @@ public final class AuxiliaryObjects {
   static List<HasMetadata> of(ClusterView view) {
     List<HasMetadata> wanted = new ArrayList<>();
     // Create the backup agent only once status.backup is set. If spec.backup is later removed, the
-    // operator needs that field to find and delete the agent.
+    // operator needs status.backup to find and delete the agent.
     BackupSchedule.effectiveSpec(view)
         .filter(_ -> view.status().backup() != null)
         .ifPresent(spec ->

@@ -25,8 +25,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Builds an auxiliary pod. The pod uses the members' image, memory limit and node constraints,
-/// because it loads their state.
+/// Builds a backup, restore, import or replicator pod. The pod uses the members' image, memory
+/// limit and node constraints, because it may load the same data as a member.
 final class AuxiliaryPodBuilder {
   /// The request is low because an auxiliary pod is idle most of the time.
   private static final Quantity MEMORY_REQUEST = new Quantity("192Mi");
@@ -37,9 +37,9 @@ final class AuxiliaryPodBuilder {
   /// minute.
   private static final long STOP_SECONDS = 90;
 
-  /// How long an auxiliary pod tolerates a failed node, instead of the default five minutes.
-  /// Backups or replication stop until the pod is replaced, and running two agents or replicators
-  /// at once is safe.
+  /// How long an auxiliary pod tolerates a failed node, instead of the default five minutes. The
+  /// time is short because backups or replication stop until the pod is replaced. If the old pod is
+  /// still running, that does no harm: two agents or replicators can safely run at once.
   private static final long NODE_FAILURE_TOLERATION_SECONDS = 15;
 
   final Flags flags;
@@ -131,7 +131,8 @@ final class AuxiliaryPodBuilder {
     }
   }
 
-  /// Reads the storage's PVC through the backup agent at this IP address, instead of mounting it.
+  /// Makes the pod read the backup PVC through the backup agent at this IP address, instead of
+  /// mounting the PVC.
   void addStorageViaAgent(BackupStorageSpec storage, String agent) {
     addStorage(
         BackupStorageSpecBuilder.builder()

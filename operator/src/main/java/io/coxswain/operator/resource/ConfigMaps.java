@@ -62,7 +62,6 @@ public final class ConfigMaps {
     return object instanceof ConfigMap map && (map.getData() == null || map.getData().isEmpty());
   }
 
-  /// Parses a genesis ConfigMap.
   public static GenesisView parseGenesis(ConfigMap map) {
     return new GenesisView(
         Stream.of(map.getData().getOrDefault(MEMBERS, "").split(",", -1))
@@ -97,17 +96,17 @@ public final class ConfigMaps {
                 object.kind().equals("ConfigMap")
                     && object.name().equals(view.names().membersConfig()));
     // No members are known and there is no leader. Write the ConfigMap only if it is missing or
-    // must announce a recovery. Use "existing", so that a former voter cannot bootstrap a second
-    // cluster.
+    // must announce a quorum recovery. Set the cluster state to "existing", so that a former voter
+    // cannot bootstrap a second cluster.
     boolean noOpenRecovery = view.status().openRecovery().isEmpty();
     return exists && noOpenRecovery
         ? Optional.empty()
         : Optional.of(membersConfigMap(view, statefulSetPods(view), "existing"));
   }
 
-  /// The names of all pods with an ordinal below `pods`, because the last known member list may
-  /// lack a member that never started. The pod of a join in progress is included too, because its
-  /// member may have been added just before the leader was lost.
+  /// The pods that may have a member: all pods with an ordinal below `pods`, and the pod of a join
+  /// in progress. The last known member list is not enough. It may lack a member that never
+  /// started, or one that was added just before the leader was lost.
   private static Collection<String> possibleMemberPods(ClusterView view, int pods) {
     Set<String> names = new TreeSet<>(view.names().pods(pods));
     Optional.ofNullable(view.status().operation())

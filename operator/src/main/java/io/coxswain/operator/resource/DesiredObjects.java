@@ -37,9 +37,10 @@ public record DesiredObjects(
     return apply.isEmpty() && delete.isEmpty() && marks.isEmpty();
   }
 
-  /// Computes the writes for a view. There are none until the status records the initial members.
-  /// While the cluster is paused or has an unaccepted cluster ID, only the retention of PVCs and
-  /// Secrets is updated. Objects derived from the spec are left unchanged while it is invalid.
+  /// Computes the writes for a view. There are no writes until the status records the initial
+  /// members. While the cluster is paused or has an unaccepted cluster ID, only the retention of
+  /// PVCs and Secrets is updated. Objects derived from the spec are left unchanged while it is
+  /// invalid.
   public static DesiredObjects of(ClusterView view, PlanSettings settings) {
     List<String> genesis = view.status().genesis();
     if (genesis == null || genesis.isEmpty()) {
@@ -150,8 +151,8 @@ public record DesiredObjects(
   }
 
   /// Whether an object is unmodified since the operator last applied it. The view does not show
-  /// which fields changed. Reapplying restores the operator's fields, keeps those of other
-  /// managers, and is a no-op if only theirs changed.
+  /// which fields changed, so any modified object is applied again. That restores the operator's
+  /// fields and keeps those of other field managers. It is a no-op if only their fields changed.
   private static boolean isUnmodified(ClusterView view, ObjectView object) {
     return object.resourceVersion().equals(view.memory().applied().get(object.key()));
   }
@@ -194,9 +195,9 @@ public record DesiredObjects(
         .toList();
   }
 
-  /// Annotates the other members' unannotated PVCs with the old cluster ID. A member may have
-  /// written to its PVC just before a restore stopped it. That PVC would otherwise look unused, and
-  /// the next member would fail to join from it.
+  /// After a restore, annotates the unannotated PVCs of all members but the first with the old
+  /// cluster ID. A member may have written to its PVC just before the restore stopped it. That PVC
+  /// would otherwise look unused, and the next member would fail to join from it.
   private static List<VolumeMark> volumeMarksAfterRestore(ClusterView view, MemberId oldCluster) {
     return view.volumes().values().stream()
         .filter(volume -> view.owns(volume) && volume.isBound() && !volume.isDeleting())
@@ -211,8 +212,8 @@ public record DesiredObjects(
         .toList();
   }
 
-  /// The report whose member list is used to annotate the PVCs. It is the leader's, or the
-  /// survivor's from before a quorum recovery removes the other members.
+  /// The report whose member list is used to annotate the PVCs. This is the leader's report or,
+  /// during a quorum recovery, the survivor's report from before the other members are removed.
   private static Optional<MemberReport> membershipSource(ClusterView view) {
     return view.confirmedLeader()
         .map(LeaderView::report)

@@ -17,9 +17,9 @@ import java.util.OptionalInt;
 final class DisruptionBudgets {
   private DisruptionBudgets() {}
 
-  /// The number of voters to size the PDB for; empty if the member list is unknown. It rises before
-  /// a promotion and falls after a removal. A learner counts only once it has caught up, because
-  /// counting it earlier would block drains needlessly.
+  /// The number of voters to size the PDB for; empty if the member list is unknown. The number
+  /// rises before a learner is promoted, and falls after a voter is removed. A learner counts only
+  /// once it has caught up, because counting it earlier would block drains needlessly.
   static OptionalInt voterCount(ClusterView view, List<String> genesis) {
     if (!view.bootstrapped()) {
       return OptionalInt.of(genesis.size());

@@ -10,8 +10,9 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.util.List;
 import java.util.Optional;
 
-/// The ephemeral storage for the backup agent's working files. The desired Deployment only carries
-/// the required size as an annotation. Dry runs then find a request that the namespace accepts.
+/// Sizes the ephemeral storage for the backup agent's working files. The desired Deployment carries
+/// the required size only as an annotation. Before the Deployment is applied, dry runs find a
+/// resource request that the namespace's policies accept.
 public final class EphemeralStorage {
   private static final String RESOURCE = "ephemeral-storage";
   private static final String NEED_ANNOTATION = "coxswain.dev/working-files-mebibytes";

@@ -75,8 +75,8 @@ final class NetworkPolicies {
       ClusterView view, List<NetworkPolicyPeer> clients) {
     List<NetworkPolicyIngressRule> rules = new ArrayList<>();
     rules.add(rule(AuxiliaryClient.PORT, clients));
-    // The source etcd can be anywhere. With TLS its certificate identifies it, so any address may
-    // connect.
+    // The source etcd connects to the importer's peer port and can be anywhere. With TLS, etcd is
+    // authenticated by its certificate, so any address may connect.
     Optional.ofNullable(view.spec().importFrom())
         .map(ImportSpec::learner)
         .map(learner ->

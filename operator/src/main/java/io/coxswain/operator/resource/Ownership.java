@@ -12,9 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Names, labels and the owner of everything that belongs to a cluster.
+/// Builds the metadata (names, labels and owner references) of a cluster's objects.
 public final class Ownership {
-  /// The hash of what was last applied, so that unchanged objects are not written again.
+  /// The annotation with the hash of the last applied content. It lets the operator skip writes of
+  /// unchanged objects.
   public static final String APPLIED_HASH_ANNOTATION = "coxswain.dev/applied";
 
   /// Tells the observer how to read the applied hash and the genesis ConfigMap. It is defined here
@@ -37,8 +38,8 @@ public final class Ownership {
         .build();
   }
 
-  /// The metadata of a Secret. Like the PVCs, it has an owner reference only under `whenDeleted:
-  /// Delete`.
+  /// The metadata of a Secret. Like a PVC, the Secret has an owner reference only under
+  /// `whenDeleted: Delete`.
   static ObjectMeta retainedMetadata(ClusterView view, String name) {
     return metadata(view, name)
         .edit()
@@ -56,7 +57,7 @@ public final class Ownership {
     return labels;
   }
 
-  /// Labels of objects and pods; the selector is among them.
+  /// The labels of a cluster's objects and pods, including the selector labels.
   static Map<String, String> labels(ClusterNames names) {
     Map<String, String> labels = new TreeMap<>(names.selector());
     labels.put("app.kubernetes.io/name", "coxswain-store");

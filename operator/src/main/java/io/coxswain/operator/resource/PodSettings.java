@@ -45,9 +45,9 @@ final class PodSettings {
     return merge(wanted.map(PodSpec::labels).orElse(Map.of()), operatorEntries);
   }
 
-  /// The merged labels for an auxiliary pod, without those that select members. With them, the pod
-  /// would match the Services and the PDB, or a required anti-affinity would keep it off the
-  /// members' nodes.
+  /// The merged labels for an auxiliary pod, without the labels that select members. With those
+  /// labels, the pod would match the Services and the PDB, or a required anti-affinity rule would
+  /// keep it off the members' nodes.
   Map<String, String> auxiliaryPodLabels(Map<String, String> operatorEntries) {
     Map<String, String> users = new TreeMap<>(wanted.map(PodSpec::labels).orElse(Map.of()));
     Stream.concat(Stream.of(members), antiAffinitySelectors())

@@ -35,8 +35,9 @@ public final class ServiceAccounts {
         .build();
   }
 
-  /// Returns the object to apply. A ServiceAccount with pull secrets is merged with the existing
-  /// one, which `read` fetches. Any other object is returned unchanged.
+  /// Returns the object to apply. If `wanted` is a ServiceAccount with pull secrets, it is merged
+  /// with the existing ServiceAccount, which `read` fetches. Any other object is returned
+  /// unchanged.
   public static HasMetadata mergeWithExisting(
       HasMetadata wanted, Function<ServiceAccount, Optional<ServiceAccount>> read) {
     return wanted instanceof ServiceAccount account && !account.getImagePullSecrets().isEmpty()
@@ -46,8 +47,9 @@ public final class ServiceAccounts {
         : wanted;
   }
 
-  /// Keeps the pull secrets that others have added, as OpenShift does for its registry. The list is atomic, so server-side apply would
-  /// remove them. The result can be applied only while `present` is unchanged.
+  /// Keeps the pull secrets that others have added, as OpenShift does for its registry. Server-side
+  /// apply replaces `imagePullSecrets` as a whole, and so would remove them. The result can be
+  /// applied only while `present` is unchanged.
   public static ServiceAccount withExistingPullSecrets(
       ServiceAccount wanted, ServiceAccount present) {
     List<String> formerlyOwn =

@@ -33,15 +33,15 @@ final class StoreContainer {
   /// partitioned member must not get clients, whose reads would time out.
   private static final String READY = "/readyz";
 
-  /// The timeout of the readiness probe, which performs a read. During an election the read waits
-  /// for the new leader. If none is elected, it fails after 5 s plus two election timeouts. With
-  /// short election timeouts, that is within this timeout. A pod becomes unready only after
-  /// [#READY_FAILURES] consecutive failures, so one slow election does not empty the client
-  /// Service.
+  /// The timeout of the readiness probe, which performs a linearizable read. During an election the
+  /// read waits for the new leader. If no leader is elected, the read fails after 5 s plus two
+  /// election timeouts, which fits into the probe's timeout if the election timeout is short. A pod
+  /// becomes unready only after [#READY_FAILURES] consecutive failures, so one slow election does
+  /// not empty the client Service.
   ///
-  /// This timeout does not follow the tuned election timeout, because a template change restarts
-  /// the pods. A fixed value is enough: if a read outlasts one probe, the next probe uses its
-  /// result. A member therefore stays ready while its reads take less than twice this timeout.
+  /// The probe's timeout does not follow the tuned election timeout, because a template change
+  /// restarts the pods. A fixed value is enough: if a read outlasts one probe, the next probe uses
+  /// its result. A member therefore stays ready while its reads take less than twice this timeout.
   private static final int READINESS_TIMEOUT_SECONDS = 8;
 
   private static final int READY_FAILURES = 2;

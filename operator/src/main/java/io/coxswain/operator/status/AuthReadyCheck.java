@@ -29,7 +29,8 @@ final class AuthReadyCheck implements ConditionCheck {
     AuthSpec auth = view.spec().auth();
     Optional<AuthState> store = view.lastKnownAuth();
     boolean enabled = store.filter(seen -> seen.summary().enabled()).isPresent();
-    // A standby also reports this, because it needs the passwords after a promotion.
+    // Report unusable password Secrets on a standby too, because it needs the passwords after a
+    // promotion.
     List<String> unusable = ProvidedPasswords.problems(view);
     if (!unusable.isEmpty() && SiteOwner.isThisSite(view)) {
       return Finding.ofFalse(Reason.PASSWORD_SECRET_UNUSABLE, String.join("; ", unusable));
@@ -94,8 +95,8 @@ final class AuthReadyCheck implements ConditionCheck {
                 + " clients use their Secrets");
   }
 
-  /// Names the users without a role. A restore removes the roles of users that the spec does not
-  /// declare.
+  /// Names the users that are locked because they have no role. A restore locks the users that the
+  /// spec does not declare, by removing their roles.
   private static String describeLockedUsers(AuthState store) {
     List<String> names =
         store.users().entrySet().stream()

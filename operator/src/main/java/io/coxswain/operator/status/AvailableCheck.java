@@ -124,8 +124,9 @@ final class AvailableCheck implements ConditionCheck {
         : previousFindingIfAvailable(view).orElseGet(() -> checkWithoutLeader(view));
   }
 
-  /// Whether this site serves clients but has no healthy voter. A tie-breaker or a leaving site has
-  /// no clients, so its condition describes the whole cluster.
+  /// Whether this site is meant to serve clients but has no healthy voter. The result is false for
+  /// a tie-breaker site and a leaving site. They have no clients, so their `Available` condition
+  /// describes the whole cluster.
   private static boolean hasClientsButNoMember(ClusterView view, Health health) {
     return view.site()
             .filter(site -> site.wantedRole() != SiteSpec.Role.TIE_BREAKER && !site.leaves())
@@ -185,7 +186,7 @@ final class AvailableCheck implements ConditionCheck {
             + Sites.remoteMembers(view).size()
             - Sites.unresponsiveMembers(view).size();
     long ready = view.pods().keySet().stream().filter(view::isReady).count();
-    // Readiness is a linearizable read, so a ready pod shows that the quorum exists.
+    // The readiness probe is a linearizable read, so a ready pod proves that a quorum exists.
     if (ready > 0 && followsRemoteLeader(view)) {
       return Finding.unknown(
           Reason.UNREACHABLE,

@@ -4,7 +4,6 @@ import io.coxswain.operator.view.ClusterView;
 
 /// Computes one status condition.
 interface ConditionCheck {
-  /// The condition's type.
   String type();
 
   /// Whether the cluster has this condition at all.

@@ -16,7 +16,8 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// All conditions, in the order in which status shows them: `Ready`, and then the details.
+/// All conditions, in the order in which the status lists them: `Ready` first, and then the
+/// detailed conditions.
 final class Conditions {
   private static final int MESSAGE_CHARACTERS_MAX = 1024;
 
@@ -83,7 +84,7 @@ final class Conditions {
         .toList();
   }
 
-  /// The previous conditions, with some of them replaced.
+  /// Returns the previous conditions, with those in `findings` replaced.
   static List<Condition> mergeWithPrevious(
       ClusterView view, SequencedMap<String, Finding> findings) {
     return Stream.concat(

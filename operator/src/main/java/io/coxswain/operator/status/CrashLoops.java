@@ -23,7 +23,7 @@ final class CrashLoops {
 
   private CrashLoops() {}
 
-  /// The value of `Degraded` if a member is in a crash loop.
+  /// The finding for the `Degraded` condition; empty unless a member is in a crash loop.
   static Optional<Finding> degradedFinding(ClusterView view) {
     String loops =
         crashLoopingPods(view).stream()
@@ -48,7 +48,8 @@ final class CrashLoops {
 
   private static List<PodView> crashLoopingPods(ClusterView view) {
     Collection<String> members = podsToCheck(view);
-    // A crash loop stays reported although the container runs briefly at each restart.
+    // Once a crash loop is reported, keep reporting it, although the container runs briefly at each
+    // restart.
     boolean known = PreviousCondition.of(view, "Degraded").hasReason(Reason.MEMBER_CRASH_LOOPING);
     return view.pods().values().stream()
         .filter(pod -> members.contains(pod.name()) && !pod.ready() && !pod.deleting())

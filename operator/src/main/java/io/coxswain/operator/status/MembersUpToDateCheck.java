@@ -48,7 +48,8 @@ final class MembersUpToDateCheck implements ConditionCheck {
           "these pods do not match the current spec yet: "
               + rollout.outdated().stream().map(PodView::name).collect(Collectors.joining(", ")));
     }
-    // A rollout ends when its last pod is ready. A pod that fails later does not reopen it.
+    // Keep reporting the rollout until its last pod is ready. A pod that fails after the rollout
+    // has ended does not count as rolling out again.
     return view.pods().keySet().stream()
         .filter(pod -> !view.isReady(pod) && wasRollingOut(view))
         .findFirst()

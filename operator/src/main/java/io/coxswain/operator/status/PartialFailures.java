@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Selects the findings about sick voters and broken links for the status. Members report them
-/// immediately, even while a peer starts or stops, so the operator omits brief findings and those
-/// that a pod's state explains.
+/// Selects the findings about sick voters and broken links for the status. Members report such
+/// findings immediately, even when a peer is merely starting or stopping. The operator therefore
+/// omits brief findings, and findings that a pod's state explains.
 final class PartialFailures {
   private static final Duration DURATION_MIN = Duration.ofSeconds(5);
 
@@ -80,8 +80,8 @@ final class PartialFailures {
             .collect(Collectors.joining(", ", prefix, ""));
   }
 
-  /// The reports to take findings from. None are used while most voters are down, because the
-  /// survivors would be reported as cut off.
+  /// The member reports to take findings from. The list is empty while most voters are down,
+  /// because the remaining members would be reported as cut off.
   private static List<MemberReport> reports(ClusterView view) {
     if (!view.bootstrapped()) {
       return List.of();
@@ -102,7 +102,8 @@ final class PartialFailures {
       return false;
     }
     if (finding.getCause().equals(HealthFindings.WRITES_STALLED)) {
-      // Report stalled writes only under a leader. Without one, the reason NoLeader covers them.
+      // Report stalled writes only if there is a leader. Otherwise the reason NoLeader already
+      // covers them.
       return view.confirmedLeader()
           .filter(leader -> !leader.report().health().reported().getLeaderWorks())
           .isPresent();

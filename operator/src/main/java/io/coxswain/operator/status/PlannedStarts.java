@@ -25,7 +25,8 @@ final class PlannedStarts {
   /// the leader sees that its member has caught up.
   private static final Duration CATCH_UP_MAX = Duration.ofSeconds(30);
 
-  /// A member with the data from before a restore exits with this code until its volume is replaced.
+  /// The error code with which a member exits if it still has the data from before a restore. It
+  /// keeps exiting until its volume is replaced.
   private static final String GIVEN_UP = "[CLUSTER_GIVEN_UP]";
 
   private PlannedStarts() {}

@@ -17,7 +17,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// `SitesHealthy`: has this site joined, does it reach all others, and is there an owner with the same settings?
+/// `SitesHealthy`: has this site joined the cluster, does it reach all other sites, and is there an
+/// owner site whose shared settings match this site's spec?
 final class SitesHealthyCheck implements ConditionCheck {
   @Override
   public String type() {

@@ -48,8 +48,9 @@ public final class StatusAssembler {
             .leader(leader(view))
             .build();
     if (view.specFields().hasPrunedFields()) {
-      // Update only the observed fields. The others hold the operator's persistent state, and
-      // computing them from a pruned spec would corrupt it.
+      // The spec has pruned fields, so update only the observed status fields. The other fields
+      // hold the operator's persistent state, and computing them from a pruned spec would corrupt
+      // it.
       return observed;
     }
     return observed

@@ -28,7 +28,7 @@ public enum StatusChange {
 
   private static final String MEASURED_CONDITION = "HeartbeatHealthy";
 
-  /// The message of this reason contains the store's size, which changes with every write.
+  /// The reason whose message contains the store's size, and so changes with every write.
   private static final String SIZE_IN_MESSAGE = Reason.SPACE_RUNNING_OUT.pascalCase();
 
   /// Compares two statuses.
@@ -36,7 +36,8 @@ public enum StatusChange {
     if (before.equals(after)) {
       return NONE;
     }
-    // The first echo times after bootstrap or a leader change are written immediately.
+    // The first round-trip measurements (echo times) after bootstrap or a leader change are written
+    // immediately.
     boolean firstEchoTimes = !hasEchoTimes(before) && hasEchoTimes(after);
     // Tools wait for HeartbeatHealthy, so a change from Unknown is written immediately.
     boolean measuredAgain = isHeartbeatUnknown(before) && !isHeartbeatUnknown(after);

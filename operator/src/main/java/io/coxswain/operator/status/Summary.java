@@ -26,8 +26,8 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /// Computes `Ready`, `Reconciling` and `Stalled`, following the kstatus convention that Flux reads.
-/// Exactly one of them is true, and all three carry the reason of the most severe current problem.
-/// `kubectl get stc` shows that reason as `STATUS`.
+/// Exactly one of the three conditions is true, and all carry the reason of the most severe current
+/// problem. `kubectl get stc` shows that reason as `STATUS`.
 final class Summary {
   /// Reasons of `Degraded` that mean that a member does not serve.
   static final Set<Reason> MEMBER_FAULTS =
@@ -59,7 +59,7 @@ final class Summary {
   /// The reasons that mean that the spec tells the operator to make no changes.
   private static final Set<Reason> STOPPED = Set.of(Reason.HIBERNATING, Reason.CHANGES_PAUSED);
 
-  /// A ready cluster shows the first of these that applies.
+  /// The warnings that a ready cluster can show as its reason. The first one that applies is shown.
   private static final List<Reason> WARNINGS =
       List.of(
           Reason.TWO_PRIMARIES,
@@ -84,11 +84,12 @@ final class Summary {
           Reason.TAKEOVER_BLOCKED,
           Reason.LIMITS_PENDING);
 
-  /// How long a fault may last before it is `Stalled`, on which Flux fails a rollout immediately.
-  /// Kubernetes tolerates an unreachable node for the same time.
+  /// How long a fault may last before the cluster counts as `Stalled`, which makes Flux fail a
+  /// rollout immediately. Kubernetes tolerates an unreachable node for the same time.
   private static final Duration SELF_HEALING_MAX = Duration.ofMinutes(5);
 
-  /// The default progress deadline of a Deployment, which allows for new nodes and image pulls.
+  /// How long a bootstrap may take before it counts as stuck. The value is the default progress
+  /// deadline of a Deployment, which allows for new nodes and image pulls.
   private static final Duration BOOTSTRAP_MAX = Duration.ofMinutes(10);
 
   /// The conditions that `Ready` requires. The first unmet one is reported.
@@ -245,7 +246,8 @@ final class Summary {
     boolean pending =
         switch (users.reason()) {
           case USERS_PENDING, USER_EXISTS, PASSWORD_SECRET_UNUSABLE -> true;
-          // Wait for the owner site only if its spec agrees with this one.
+          // Authentication is still off. Wait for the owner site to enable it, unless the owner's
+          // spec differs from this one.
           case NO_AUTH ->
               auth.judgesCallers()
                   && findings.values().stream()

@@ -47,7 +47,8 @@ final class TakeoverReadyCheck implements ConditionCheck {
     }
     Optional<ReplicatorReport> report =
         Standbys.replicatorReport(view).filter(ReplicatorReport::hasTakeover);
-    // A standby lists the differences of its spec, instead of the replicator's summary of them.
+    // On a standby, drop the replicator's summary of the spec differences, because the operator
+    // lists them in detail below.
     List<Obstacle> obstacles =
         report.stream()
             .flatMap(found -> found.getTakeover().getObstaclesList().stream())

@@ -27,14 +27,15 @@ import org.jspecify.annotations.Nullable;
 final class Timings {
   private static final long FIRST_EPOCH = 1;
 
-  /// The minimum number of echo samples. With fewer, the 99th percentile is just the slowest
-  /// response, which usually comes from a newly started process.
+  /// The minimum number of round-trip samples (echoes). With fewer, the 99th percentile is just the
+  /// slowest response, which usually comes from a newly started process.
   private static final long ECHOES_MIN = 100;
 
   private Timings() {}
 
-  /// The report to take the timing from. It is the leader's, even if a slow network prevents
-  /// confirming the leader. Without a leader, it is that of any member with a tuning target.
+  /// The member report to take the timing from. This is the leader's report, even if a slow network
+  /// prevents confirming the leader. Without a leader, it is the report of any member that has
+  /// recommended timeouts.
   static Optional<MemberReport> sourceReport(ClusterView view) {
     return view.leader()
         .map(LeaderView::report)

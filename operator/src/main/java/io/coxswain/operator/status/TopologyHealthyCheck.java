@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
 
 /// `TopologyHealthy`: does the quorum survive the loss of any one site, node and zone?
 final class TopologyHealthyCheck implements ConditionCheck {
-  /// With fewer zones, there is always one zone whose failure loses the quorum.
+  /// The number of zones needed to survive the loss of any one zone. With fewer, one zone always
+  /// holds so many voters that the quorum depends on it.
   private static final int ZONES_NEEDED = 3;
 
   @Override

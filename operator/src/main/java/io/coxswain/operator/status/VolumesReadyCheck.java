@@ -131,8 +131,8 @@ final class VolumesReadyCheck implements ConditionCheck {
         .orElse("");
   }
 
-  /// Names the PVCs with a cancelled expansion. Kubernetes does not let their request go back to
-  /// their capacity.
+  /// Names the PVCs whose expansion was cancelled. They still request the larger size, because
+  /// Kubernetes does not allow lowering a request back to the current capacity.
   private static String describeCancelledExpansions(List<VolumeView> volumes) {
     return volumes.stream()
         .filter(volume -> volume.capacityBytes() < volume.requestedBytes())

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 /// An LRU cache of at most [#CHANNELS_MAX] gRPC channels, one per endpoint. A recreated pod has a
 /// new address, so its old entry is never updated and is eventually evicted.
 final class Channels implements AutoCloseable {
-  /// The cache size, which is enough for 3,000 three-member clusters. With more members than this,
-  /// every call would evict another member's connection.
+  /// The cache size, which is enough for 3,000 three-member clusters. If the operator had more
+  /// members than this, every call would evict another member's connection.
   static final int CHANNELS_MAX = 9 * 1024;
 
   /// An idle channel closes its connection and reconnects at the next call.
@@ -31,8 +31,8 @@ final class Channels implements AutoCloseable {
   /// The size limit of a response. Describe responses stay far below it, even for large clusters.
   static final int INBOUND_BYTES_MAX = 4 << 20;
 
-  /// This header is not HPACK-indexed. Its value differs in every call, so it would fill each
-  /// connection's HPACK table, which takes 10 KiB of heap.
+  /// The header that is excluded from HPACK indexing. Its value differs in every call, so it would
+  /// fill each connection's HPACK table, which takes 10 KiB of heap.
   private static final Metadata.Key<String> TIMEOUT_HEADER =
       Metadata.Key.of("grpc-timeout", Metadata.ASCII_STRING_MARSHALLER);
 

@@ -82,8 +82,8 @@ public final class GrpcStoreAdmin implements StoreAdmin {
                     .withDeadlineAfter(deadlines.query())
                     .describe(DescribeRequest.getDefaultInstance())));
     if (answer instanceof MemberCallResult.Unreachable) {
-      // Drop the channel, which would back off for up to two minutes although a new pod may already
-      // serve this peer URL.
+      // Drop the channel. gRPC would back off for up to two minutes before reconnecting, although a
+      // new pod may already serve this peer URL.
       channels.drop(member);
     }
     return answer;

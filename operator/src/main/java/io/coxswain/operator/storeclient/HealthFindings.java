@@ -63,9 +63,9 @@ public final class HealthFindings {
   /// Drops the findings that other members' reports disprove.
   ///
   /// If a majority refuses a member's connections, the member reports two findings: that it is cut
-  /// off, and that the others are unreachable. With a working leader, only the first is true,
-  /// because a firewall blocks the member. Without one, only the second is true, because the quorum
-  /// is lost.
+  /// off, and that the others are unreachable. If the cluster has a working leader, only the first
+  /// finding is true: a firewall blocks the member. Without a working leader, only the second is
+  /// true: the quorum is lost.
   private static Stream<Finding> credibleFindings(Health view, boolean leaderWorks) {
     String disproved = leaderWorks ? MEMBER_UNREACHABLE : MEMBER_CUT_OFF;
     return view.getFindingsList().stream()

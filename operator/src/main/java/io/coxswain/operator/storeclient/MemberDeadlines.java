@@ -6,8 +6,8 @@ import java.time.Duration;
 ///
 /// The operator may be as far from a member as the members are from each other, and their election
 /// timeout is several times that round trip. The timeouts therefore grow with an election timeout
-/// above one second. A shorter election timeout does not reduce them, because a busy host needs the
-/// time.
+/// above one second. A shorter election timeout does not reduce them, because a busy host can be
+/// slow to respond even on a fast network.
 ///
 /// @param query the timeout of a read-only request, which may need a new connection or a heartbeat
 ///     round of the leader
@@ -32,7 +32,7 @@ public record MemberDeadlines(Duration query, Duration change, Duration follower
   /// let an unresponsive member delay the reconcile.
   private static final long ELECTION_MILLIS_MAX = 15_000;
 
-  /// The same deadline for everything.
+  /// Uses the same timeout for all kinds of request.
   public static MemberDeadlines uniform(Duration deadline) {
     return new MemberDeadlines(deadline, deadline, deadline);
   }

@@ -13,7 +13,8 @@ public record MemberHealth(Health reported, Duration uptime) {
   /// A finding that begins within this time of a member's start is attributed to the startup.
   private static final Duration START = Duration.ofSeconds(15);
 
-  /// Peers may dial the previous address of a restarted pod until its DNS record expires.
+  /// How long the effects of a member's start may last. Peers may dial the previous address of a
+  /// restarted pod until its DNS record expires.
   private static final Duration START_EFFECTS_MAX = Duration.ofMinutes(1);
 
   public static MemberHealth of(DescribeResponse response) {

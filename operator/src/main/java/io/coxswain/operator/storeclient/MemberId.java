@@ -1,6 +1,7 @@
 package io.coxswain.operator.storeclient;
 
-/// A member's id in the store, an unsigned 64-bit number. Printed in hexadecimal, as `etcdctl` does.
+/// A member's ID in the store, an unsigned 64-bit number. It is printed in hexadecimal, as by
+/// `etcdctl`.
 public record MemberId(long value) {
   /// Parses a hexadecimal ID, as [#toString] prints it.
   public static MemberId parse(String hexadecimal) {

@@ -5,9 +5,8 @@ import io.coxswain.tempo.Timing;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The calls the operator makes to store members. Each blocks until its own deadline at most.
+/// The operator's calls to store members. A call blocks at most until its deadline.
 public interface StoreAdmin extends AutoCloseable {
-  /// The deadlines of this client's calls.
   MemberDeadlines deadlines();
 
   /// Returns a client whose deadlines suit a cluster with this election timeout. It shares this
@@ -26,7 +25,8 @@ public interface StoreAdmin extends AutoCloseable {
   /// belongs to a site.
   MemberCallResult<MemberReport> describePeer(Endpoint member);
 
-  /// A linearizable read of the sites' record. It proves the same as [#confirmLeader], and a tie-breaker serves it too.
+  /// Reads the record that the sites share, with a linearizable read. Like [#confirmLeader], it
+  /// proves that the leader has a quorum, but a tie-breaker member serves it too.
   MemberCallResult<ReadCoordinationResponse> readSites(Endpoint member);
 
   /// Replaces the sites' record if its version is current, and returns the new version.
@@ -62,8 +62,9 @@ public interface StoreAdmin extends AutoCloseable {
   /// Raises the cluster's feature level, which cannot be undone. Returns the level in force afterwards.
   MemberCallResult<Integer> raiseFeatureLevel(Endpoint member, int level);
 
-  /// Tells a member that the others have a working leader, so that it closes its client connections if it is sick. It does not block, and
-  /// ignores failures: older members lack the call, and the next reconcile repeats it.
+  /// Tells a member that the others have a working leader, so that the member closes its client
+  /// connections if it is sick. This method does not block. It ignores failures, because older
+  /// members lack the RPC and the next reconcile repeats the call.
   void drainClients(Endpoint member);
 
   /// All users and roles.

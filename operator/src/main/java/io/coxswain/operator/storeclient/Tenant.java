@@ -9,7 +9,7 @@ public record Tenant(String name, Set<String> users, Set<String> prefixes, Limit
   /// The feature level from which a cluster can have tenants.
   public static final int FEATURE_LEVEL = 2;
 
-  /// The operator manages the tenants whose names start with this, and no others.
+  /// The name prefix of the tenants that the operator manages. It leaves all other tenants alone.
   public static final String MANAGED = "coxswain:";
 
   public Tenant {

@@ -2,7 +2,6 @@ package io.coxswain.operator.storeclient;
 
 /// One change to the tenants of a store.
 public sealed interface TenantChange {
-  /// The name of the tenant.
   String name();
 
   /// Creates or replaces a tenant.

@@ -1,7 +1,8 @@
 /// **storeclient — the operator's client for members and auxiliary pods.**
 ///
-/// Job: make the few calls that the operator needs. A call to a member returns an [MemberCallResult], which distinguishes a rejection from a missing
-/// response and from a member that was not queried.
+/// Job: make the few calls that the operator needs. A call to a member returns a
+/// [MemberCallResult], which distinguishes a rejection from a missing response and from a member
+/// that was not queried.
 /// May use: gRPC, HTTP, `store-node/client` and the store's protocols. Must not use: Kubernetes or the planning packages.
 /// Used by: `observe` for reads and `controller` for changes. Its value types are part of the view.
 /// Invariants: every call has a deadline, except the leader watch. A failed call to a

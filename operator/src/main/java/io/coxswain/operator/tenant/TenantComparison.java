@@ -36,7 +36,8 @@ final class TenantComparison {
         .filter(tenant -> stored.stream().noneMatch(tenant::conflictsWith))
         .forEach(tenant -> changes.add(new TenantChange.Put(tenant)));
     if (changes.isEmpty()) {
-      // Two tenants that swap prefixes block each other. Delete one, which a later plan recreates.
+      // No tenant can be updated, for example because two tenants swap prefixes and block each
+      // other. Delete one of them; a later plan recreates it.
       stored.stream()
           .filter(tenant -> outdated.stream().anyMatch(tenant::conflictsWith))
           .findFirst()
@@ -46,8 +47,8 @@ final class TenantComparison {
         changes, conflicts.entrySet().stream().map(TenantComparison::describe).toList());
   }
 
-  /// Iterates to a fixed point, because a conflicting tenant keeps its stored prefixes, which can
-  /// block another tenant in turn.
+  /// Finds the conflicts, and repeats until no new one appears. A tenant in conflict keeps its
+  /// stored prefixes, which can in turn block another tenant.
   private void findConflicts() {
     int before;
     do {

@@ -48,7 +48,6 @@ public record TenantPlan(List<TenantChange> changes, List<String> conflicts) {
     return new TenantComparison(wanted, stored).plan();
   }
 
-  /// Whether the spec sets any limits.
   public static boolean specHasLimits(ClusterView view) {
     return WantedTenants.specHasLimits(view.spec());
   }

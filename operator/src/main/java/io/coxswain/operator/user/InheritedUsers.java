@@ -50,8 +50,8 @@ public final class InheritedUsers {
         .toList();
   }
 
-  /// The ways in which a standby's spec disagrees with the replicated users. Added users and
-  /// permissions do not count, because no client fails for them.
+  /// The ways in which a standby's spec disagrees with the replicated users. Additional users and
+  /// permissions in the spec do not count, because applying them breaks no client.
   public static List<String> differences(AuthSpec spec, AuthState store) {
     List<String> differences = new ArrayList<>();
     if (spec.judgesCallers() != store.summary().enabled()) {

@@ -30,8 +30,9 @@ public final class Logins {
     return all;
   }
 
-  /// Generates credentials with a username that the store does not have. An operator that has just
-  /// crashed may have created the same username with another password.
+  /// Generates credentials with a username that does not exist in the store. The check is needed
+  /// because an operator that has just crashed may have created the same username with another
+  /// password.
   private static Credentials generate(ClusterView view, UserSpec user) {
     Instant time = view.now();
     Credentials generated = Credentials.generate(user.name(), time);
@@ -103,7 +104,8 @@ public final class Logins {
   }
 
   private static Map<String, String> providedEntries(UserSpec user, String password) {
-    // A SecretView holds one character for each byte.
+    // Store the password's UTF-8 bytes as ISO 8859-1 text, because a SecretView holds one character
+    // for each byte.
     return Map.of(
         USERNAME,
         user.name(),

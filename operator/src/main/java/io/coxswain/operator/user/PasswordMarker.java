@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 /// passwords. The user holds the role only while it has that password.
 ///
 /// @param since when the password was set
-/// @param digest an HMAC of the password. Its key is the client CA's, so that the role's name does
-///     not help to guess the password.
+/// @param digest an HMAC of the password. The HMAC is keyed with the client CA's private key, so
+///     that the role's name does not help to guess the password.
 record PasswordMarker(String user, Instant since, String digest) {
   private static final String PREFIX = "coxswain-password:";
   private static final Pattern ROLE =

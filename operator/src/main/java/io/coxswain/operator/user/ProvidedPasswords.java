@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /// Reads and validates the passwords that `passwordSecretRef` names.
 public final class ProvidedPasswords {
-  /// The limit of bcrypt.
+  /// The maximum length of a password, which is bcrypt's limit.
   private static final int BYTES_MAX = 72;
 
   private ProvidedPasswords() {}

@@ -83,8 +83,8 @@ final class UserComparison {
     boolean enabled =
         Optional.ofNullable(view.spec().auth()).filter(AuthSpec::judgesCallers).isPresent();
     List<String> inherited = InheritedUsers.of(view, store);
-    // If root is inherited, this spec has never enabled authentication, so the missing setting is
-    // not a request to disable it.
+    // If the root user was replicated from the other cluster, this spec has never enabled
+    // authentication. The missing setting is then not a request to disable it.
     if (!enabled && !inherited.contains(UserSpec.ROOT)) {
       planDisableAuth();
     }
@@ -119,7 +119,8 @@ final class UserComparison {
   }
 
   /// Enables authentication once everything else is ready. Enabling it earlier would lock out
-  /// clients whose users are missing, and the operator on members without TLS.
+  /// clients whose users do not exist yet. It would also lock the operator out of members without
+  /// TLS.
   private void planEnableAuth() {
     if (store.summary().enabled() && store.roles().containsKey(AUTH_MARKER_ROLE)) {
       return;
@@ -246,8 +247,8 @@ final class UserComparison {
     newMarker.ifPresent(role -> changes.add(new AuthChange.GrantRole(name, role)));
   }
 
-  /// Whether a user changes between a certificate and a provided password. The etcd API fixes at
-  /// creation whether a user has a password.
+  /// Whether a user must be recreated because it switches between a certificate and a provided
+  /// password. In the etcd API, whether a user has a password is fixed when the user is created.
   private boolean mustRecreate(Login login) {
     AuthState.User existing = store.users().get(login.username());
     return existing != null
@@ -277,7 +278,7 @@ final class UserComparison {
         .forEach(role -> changes.add(new AuthChange.RevokeRole(username, role)));
   }
 
-  /// Ensures that the `root` user exists, as which the operator authenticates with its certificate.
+  /// Ensures that the `root` user exists. The operator's certificate authenticates it as this user.
   private void ensureRootUser(List<AuthChange> changes) {
     if (!store.users().containsKey(UserSpec.ROOT)) {
       changes.add(new AuthChange.AddUser(UserSpec.ROOT, Optional.empty()));
@@ -333,7 +334,8 @@ final class UserComparison {
     }
     PasswordMarker.stored(store, user)
         .forEach(marker -> changes.add(new AuthChange.DeleteRole(marker.role())));
-    // Delete the role last, because it tells the next reconcile that the removal is unfinished.
+    // Delete the role last. If this reconcile is interrupted, the remaining role tells the next one
+    // that the removal is unfinished.
     changes.add(new AuthChange.DeleteRole(MANAGED_ROLE_PREFIX + user));
     tasks.add(new Task(Optional.of(user), "deleting user " + user, changes, true));
   }
