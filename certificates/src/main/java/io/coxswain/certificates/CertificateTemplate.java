@@ -60,7 +60,7 @@ public record CertificateTemplate(
     usages = Set.copyOf(usages);
   }
 
-  /// Whether a host is an IP address, and not a name.
+  /// Whether a host is an IP address rather than a DNS name.
   public static boolean isIpAddress(String host) {
     return host.contains(":") || host.matches("[\\d.]+");
   }

@@ -26,7 +26,7 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/// Issues certificates with new keys on the curve P-256, which every TLS library offers.
+/// Issues certificates, each with a new key on the curve P-256, which every TLS library supports.
 public final class Issuer {
   private Issuer() {}
 

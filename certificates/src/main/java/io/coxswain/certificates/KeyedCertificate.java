@@ -34,7 +34,6 @@ public record KeyedCertificate(X509Certificate certificate, PrivateKey key) {
     }
   }
 
-  /// The certificate as PEM.
   public String certificatePem() {
     return Pem.write(certificate);
   }

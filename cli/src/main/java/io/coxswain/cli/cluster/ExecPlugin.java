@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Runs a kubeconfig's exec credential plugin as kubectl does: it gets our stderr, and our stdin if that is a terminal. Thread-safe.
+/// Runs a kubeconfig's exec credential plugin as kubectl does. The plugin inherits the CLI's
+/// stderr, and also its stdin if that is a terminal. Thread-safe.
 final class ExecPlugin {
   private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -32,7 +32,7 @@ final class Kubeconfig {
 
   private final List<io.fabric8.kubernetes.api.model.Config> files = new ArrayList<>();
 
-  /// The users by name. The first file that has a user defines it.
+  /// The users by name. If several kubeconfig files define a user, the first file wins.
   private final Map<String, User> users = new HashMap<>();
 
   private record User(AuthInfo login, Optional<ExecConfig> exec, Path file) {

@@ -121,7 +121,8 @@ public final class KubernetesCluster implements Cluster {
   public List<Address> entryAddresses() {
     List<Address> addresses = addresses();
     if (addresses.isEmpty()) {
-      // Fails with the names of the existing StoreClusters if the name is misspelled.
+      // There are no pods, perhaps because the name is misspelled. In that case this call throws an
+      // error that lists the existing StoreClusters.
       fetchStoreCluster();
     }
     return addresses;
@@ -176,7 +177,8 @@ public final class KubernetesCluster implements Cluster {
     String user = givenCredentials.get(ClientCredentials.USERNAME);
     Map<String, String> credentials = new HashMap<>(givenCredentials);
     if (user != null && !givenCredentials.containsKey(ClientCredentials.PASSWORD)) {
-      // The Secret has the generated username, which differs from the name in the spec.
+      // Take the username from the Secret. It holds the generated username, which differs from the
+      // name in the spec.
       credentials.remove(ClientCredentials.USERNAME);
       readSecret(names.userSecret(user))
           .orElseThrow(() ->
@@ -253,7 +255,7 @@ public final class KubernetesCluster implements Cluster {
       try {
         forward.close();
       } catch (IOException ignored) {
-        // The process is about to exit, which closes the port.
+        // Ignored: the process is about to exit, which closes the port.
       }
     }
     namespace.close();

@@ -32,8 +32,8 @@ final class ConnectCommand extends Subcommand {
           ClientCredentials.CERTIFICATE, "ETCDCTL_CERT",
           ClientCredentials.KEY, "ETCDCTL_KEY");
 
-  /// Longer than etcdctl's default of 2 s, because it must cover the port forwarding, the TLS
-  /// handshake and the login.
+  /// The dial timeout for etcdctl. It is longer than etcdctl's default of 2 s, because it must
+  /// cover the port forwarding, the TLS handshake and the login.
   private static final String DIAL_TIMEOUT = "15s";
 
   @Parameters(index = "0", paramLabel = "NAME", description = NAME)
@@ -54,8 +54,8 @@ final class ConnectCommand extends Subcommand {
       ClusterNames names = cluster.names();
       SiteSpec site = cluster.fetchStoreCluster().getSpec().site();
       String root = names.userSecret(UserSpec.ROOT);
-      // With sites or a standby, prefer the operator's certificate, because only the root password
-      // of the current owner site or primary stays valid.
+      // With sites or a standby, prefer the operator's certificate to the root password. That
+      // password is valid only if this StoreCluster is currently the owner site or the primary.
       Map<String, String> credentials =
           cluster.resolveCredentials(
               site == null && cluster.fetchStoreCluster().getSpec().standby() == null

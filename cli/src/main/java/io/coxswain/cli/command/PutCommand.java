@@ -17,7 +17,8 @@ import picocli.CommandLine.Parameters;
 final class PutCommand extends KeyCommand {
   private static final int REPLACEMENT_CHARACTER = 0xfffd;
 
-  /// Bounds the memory for endless input. By default, members accept only 1.5 MiB.
+  /// The size limit of a value from stdin, so that endless input cannot exhaust the memory. By
+  /// default, members accept only 1.5 MiB.
   private static final int VALUE_MIB_MAX = 64;
 
   @Parameters(
@@ -48,7 +49,8 @@ final class PutCommand extends KeyCommand {
     return ByteString.copyFromUtf8(argument);
   }
 
-  /// Reads stdin. Empty input is an error, so that a failed command in a pipeline erases no value.
+  /// Reads the value from stdin. Empty input is an error, so that a failed command earlier in a
+  /// pipeline does not overwrite the key with an empty value.
   private ByteString readValue() throws IOException {
     boolean interactive = terminal().keyboard() != null;
     byte[] value =

@@ -29,7 +29,7 @@ final class TakeOwnershipCommand extends Subcommand {
   @Override
   public Integer call() throws IOException, InterruptedException {
     try (KubernetesCluster cluster = target().openKubernetes(name, "See docs/sites.md.")) {
-      // Fails for a cluster without sites.
+      // This call throws if the cluster has no sites.
       var _ = Sites.of(cluster);
       if (acceptDifferences) {
         consent.require(

@@ -77,7 +77,8 @@ public final class KeyClient implements AutoCloseable {
   /// Sends a write without retries, because a write that failed may still take effect.
   public <Q, R> R write(MethodDescriptor<Q, R> method, Q request) {
     if (selected != null) {
-      // The login or the connection may have expired during a confirmation prompt.
+      // Probe the member again, because the login or the connection may have expired during a
+      // confirmation prompt.
       var _ = withRetries(this::sendProbe);
     }
     Channel member = withRetries(channel -> channel);
@@ -187,7 +188,8 @@ public final class KeyClient implements AutoCloseable {
     try {
       var _ = call(member, KVGrpc.getRangeMethod(), read, PROBE_TIMEOUT);
     } catch (StatusRuntimeException failed) {
-      // A user who may not read the key may still be allowed to write it.
+      // A permission error does not rule out the member, because a user who may not read the key
+      // may still be allowed to write it.
       boolean usable =
           Failures.hasWireError(failed, WireError.PERMISSION_DENIED)
               || (access == Access.WATCH && Failures.hasWireError(failed, WireError.NOT_CAPABLE));

@@ -104,7 +104,8 @@ public final class KeyWatch {
           }
           handle(response);
         } catch (TimeoutException idle) {
-          // Keep the revision current, so that a watch on idle keys can resume after a compaction.
+          // Request a progress notification to keep the resume revision current. Otherwise a watch
+          // on idle keys could not resume after a compaction.
           stream.write(
               WatchRequest.newBuilder()
                   .setProgressRequest(WatchProgressRequest.getDefaultInstance())

@@ -98,9 +98,9 @@ final class MemberRows {
     return layout.siteOf(memberId).getName();
   }
 
-  /// Whether a missing response is normal because the member is in another site. The CLI may be
-  /// unable to reach that site, so peer connections show whether the member runs. A learner there
-  /// may not have started yet.
+  /// Whether a missing response is normal because the member is in another site, which the CLI may
+  /// be unable to reach. The other members' connections then show whether the member is running. A
+  /// learner in another site needs no connection, because it may not have started yet.
   private boolean isResponseOptional(Member member) {
     boolean connected =
         facts

@@ -16,11 +16,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The sites of a cluster. Null means unknown or none.
+/// The sites of a cluster. A null component is unknown or does not apply.
 ///
-/// @param tolerance which sites the quorum depends on
-/// @param leaderTarget the site to which the leader intends to move
-/// @param turn the site that may stop a voter
+/// @param tolerance says which sites the quorum depends on
+/// @param leaderTarget the site to which the leader intends to transfer leadership
+/// @param turn the site that currently may stop a voter
 public record SitesReport(
     List<SiteSummary> sites,
     @Nullable String tolerance,

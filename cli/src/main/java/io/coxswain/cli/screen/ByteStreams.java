@@ -12,8 +12,8 @@ public record ByteStreams(InputStream in, OutputStream out, boolean outIsTermina
     return new ByteStreams(InputStream.nullInputStream(), OutputStream.nullOutputStream(), false);
   }
 
-  /// @param interactive whether both streams are terminals. Java cannot check the output alone, so
-  ///     the launcher passes that as a property.
+  /// @param interactive whether both stdin and stdout are terminals. Java cannot test stdout alone,
+  ///     so the launcher script reports that in a system property.
   static ByteStreams ofProcess(boolean interactive) {
     return new ByteStreams(
         System.in,

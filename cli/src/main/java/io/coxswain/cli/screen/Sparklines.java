@@ -18,7 +18,8 @@ record Sparklines(Instant now, Duration window, int width, boolean unicode) {
   private static final String ASCII = "_.-=+*#";
   private static final List<Integer> WINDOW_MINUTES = List.of(1, 2, 4, 10, 20, 30, 60);
 
-  /// Members measure every two seconds, so a point that ended within this time is their newest.
+  /// A point that ended within this time counts as a member's current value. Members measure every
+  /// two seconds.
   private static final Duration FRESH = Duration.ofSeconds(5);
 
   /// Creates charts with the shortest standard window that includes `oldest`, up to an hour.

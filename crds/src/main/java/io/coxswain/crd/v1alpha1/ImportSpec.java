@@ -11,7 +11,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The running etcd that a cluster takes over from.
+/// The running etcd cluster to import the data from.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(value = "has(self.learner) == has(oldSelf.learner)", message = Messages.IMPORT_WAY)
@@ -34,7 +34,7 @@ public record ImportSpec(
                 + " that users can change during the import.")
         @Nullable Learner learner)
     implements ImportSpecBuilder.With {
-  /// How etcd's members reach the importer.
+  /// The settings with which etcd's members reach the importer, which joins them as a learner.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @RecordBuilder

@@ -34,7 +34,7 @@ public record LeadershipSpec(
         || zone.filter(preferredZones::contains).isPresent();
   }
 
-  /// Whether a member, a node or a zone should not lead.
+  /// Whether the spec says to avoid this member, node or zone when placing the leader.
   public boolean avoids(String place) {
     return avoid != null && avoid.contains(place);
   }

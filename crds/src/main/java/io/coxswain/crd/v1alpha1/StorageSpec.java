@@ -41,7 +41,7 @@ public record StorageSpec(
     @JsonPropertyDescription("Whether PVCs are kept or deleted after a scale-down or deletion.")
         @Nullable RetentionSpec retention)
     implements StorageSpecBuilder.With {
-  /// Whether volumes of an earlier cluster are to be taken over.
+  /// Whether the PVCs of an earlier StoreCluster of the same name should be adopted.
   public boolean adopts() {
     return Boolean.TRUE.equals(adoptExisting);
   }

@@ -145,7 +145,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @SchemaCustomizer(DistinctRules.class)
 public final class StoreCluster extends CustomResource<StoreClusterSpec, StoreClusterStatus>
     implements Namespaced {
-  /// The API group of everything this project defines.
+  /// The API group of Coxswain's custom resources.
   public static final String GROUP = "coxswain.dev";
 
   private static final long serialVersionUID = 1L;

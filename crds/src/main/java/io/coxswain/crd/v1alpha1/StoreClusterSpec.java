@@ -208,7 +208,7 @@ public record StoreClusterSpec(
     return replicas == null ? DEFAULT_REPLICAS : replicas;
   }
 
-  /// The wanted timing, with the schema's default filled in.
+  /// The timing settings, with the schema's default filled in.
   public TimingSpec wantedTiming() {
     return timing == null ? TimingSpec.AUTOMATIC : timing;
   }
@@ -218,7 +218,7 @@ public record StoreClusterSpec(
     return update == null ? UpdateSpec.STANDARD : update;
   }
 
-  /// The wanted Service for clients.
+  /// The settings of the client Service, with the defaults filled in.
   public ClientServiceSpec wantedClientService() {
     return clientService == null ? ClientServiceSpec.STANDARD : clientService;
   }
@@ -228,7 +228,7 @@ public record StoreClusterSpec(
     return leadership == null ? LeadershipSpec.STANDARD : leadership;
   }
 
-  /// The wanted NetworkPolicy.
+  /// The NetworkPolicy settings, with the default filled in.
   public NetworkPolicySpec wantedNetworkPolicy() {
     return networkPolicy == null ? NetworkPolicySpec.NONE : networkPolicy;
   }
@@ -263,7 +263,7 @@ public record StoreClusterSpec(
     return site == null && wantedReplicas() == 0;
   }
 
-  /// Whether the operator must leave the cluster as it is.
+  /// Whether `spec.paused` is set, so that the operator must not change the cluster.
   public boolean changesStopped() {
     return Boolean.TRUE.equals(paused);
   }

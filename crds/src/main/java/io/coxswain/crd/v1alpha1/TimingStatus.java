@@ -69,7 +69,7 @@ public record TimingStatus(
           @Size(max = 1024) String message)
       implements TimingStatusFindingBuilder.With {}
 
-  /// Echo times from the leader to the voters.
+  /// Round-trip times from the leader to the voters.
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @RecordBuilder
   public record Rtt(

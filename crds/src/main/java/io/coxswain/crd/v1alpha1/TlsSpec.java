@@ -73,7 +73,7 @@ public record TlsSpec(
           + PORT
           + "$";
 
-  /// A DNS name, perhaps with `*` for its first part, or an IPv4 address.
+  /// A DNS name, optionally with `*` as its first label, or an IPv4 address.
   static final String HOST =
       "^((\\*\\.)?("
           + LABEL

@@ -35,7 +35,8 @@ public record VersionStatus(
     this(current, target, image, defaults, null);
   }
 
-  /// The pinned defaults that apply if the spec omits the version or the image.
+  /// The version and image that apply if the spec omits them. They are recorded so that an operator
+  /// upgrade does not change them.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @RecordBuilder

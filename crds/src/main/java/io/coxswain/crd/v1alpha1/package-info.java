@@ -8,10 +8,10 @@
 /// The operator, the CLI and the end-to-end tests use this package. It depends on Kubernetes model
 /// types, and must not use a Kubernetes client, a clock or the operator.
 ///
-/// Create a record with its generated builder, whose name is that of the record, after that of any
-/// enclosing record, with the suffix "Builder". Copy it with `withReplicas(5)` and the like, or
-/// with `with()`, which returns a builder. Unlike a constructor call, these need no change when a
-/// record gains a field.
+/// Create a record with its generated builder, such as `PodSpecBuilder`, or `PodSpecAmountsBuilder`
+/// for the nested record `PodSpec.Amounts`. Copy a record with a method such as `withReplicas(5)`,
+/// or with `with()`, which returns a builder. Unlike a constructor call, such code needs no change
+/// when a record gains a field.
 ///
 /// - Add a field only when the operator implements it.
 /// - Give every list and string a maximum size, because the API server rejects CEL rules whose cost
