@@ -54,7 +54,8 @@ final class Login implements ClientInterceptor {
     try {
       return credentials.read(ClientCredentials.PREVIOUS_PASSWORD);
     } catch (AccessDeniedException _) {
-      // A replicator writes the file for its own user only. Other users can share the directory.
+      // Treat an unreadable file as absent. A replicator makes the file readable only by its own OS
+      // user, and other users may share the directory.
       return Optional.empty();
     }
   }

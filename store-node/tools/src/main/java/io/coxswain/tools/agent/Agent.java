@@ -143,8 +143,8 @@ public final class Agent {
     } else {
       current.fillReport(report);
     }
-    // The report is served without authentication, and the entry hashes would let a reader confirm
-    // a guessed value.
+    // Remove the hashes of log entries from the report. It is served without authentication, and
+    // the hashes would let a reader confirm a guessed value.
     report.getBackupsBuilderList().forEach(Manifest.Builder::clearPreceding);
     return report.build();
   }

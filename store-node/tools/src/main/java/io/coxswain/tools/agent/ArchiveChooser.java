@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finds the archive that holds this cluster's history. If all archives of the cluster ID hold
-/// other histories, it starts a new one.
+/// Finds the archive that holds this cluster's Raft history. If every archive with this cluster ID
+/// holds another history, it starts a new archive.
 final class ArchiveChooser {
   private static final Logger LOG = LoggerFactory.getLogger(ArchiveChooser.class);
 

@@ -36,8 +36,9 @@ final class ArchiveWriter {
         new ChainVerifier(parts, policy, choice, shipper, snapshots, failedVerifications);
   }
 
-  /// Runs any snapshot and verification that is due, and returns the delay until the next step. The
-  /// two share a thread, so that only one copy of the data is loaded at a time.
+  /// Runs any snapshot and verification that is due, and returns the delay until the next step.
+  /// Snapshots and verifications share a thread, so that only one copy of the data is loaded at a
+  /// time.
   Duration step() throws IOException {
     guard.requireArchiveNotRefused();
     Duration pause = snapshots.step();

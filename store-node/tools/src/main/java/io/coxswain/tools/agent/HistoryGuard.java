@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// Only one thread may call [#readLog]; the other methods are thread-safe.
 final class HistoryGuard {
   /// If more time than this passes between two log reads, the members' entries are compared with
-  /// the archive again. A shorter pause is safe: the cluster cannot be replaced and catch up that
-  /// fast without a read failing.
+  /// the archive again. A shorter pause needs no comparison: in so little time, the cluster cannot
+  /// be replaced by another that reaches the same index without a read failing.
   private static final Duration UNCHECKED_PAUSE_MAX = Duration.ofSeconds(5);
 
   private final BackupSource source;

@@ -34,13 +34,15 @@ final class LogShipper {
   /// The polling interval, which is also the precision of point-in-time recovery.
   private static final Duration READ_EVERY = Duration.ofMillis(250);
 
-  /// After a response with this many entries, the shipper polls faster so that it misses none. When
-  /// a member flushes its state store, it keeps only about 5000 older entries.
+  /// After a response with this many entries, the shipper polls faster so that it misses none.
+  /// Entries can be missed because a member keeps only about 5000 older entries when it flushes its
+  /// state store.
   private static final int MANY_ENTRIES = 200;
 
   private static final Duration READ_EVERY_UNDER_LOAD = Duration.ofMillis(50);
 
-  /// This interval plus the duration of an upload is the window of writes that can be lost (RPO).
+  /// The interval between uploads. This interval plus the duration of an upload is the window of
+  /// writes that can be lost (RPO).
   private static final Duration UPLOAD_EVERY = Duration.ofSeconds(4);
 
   private static final long SEGMENT_BYTES = 16 << 20;

@@ -34,8 +34,8 @@ final class SnapshotTaker {
   /// segments.
   private static final Duration CHECK_LOG_EVERY = Duration.ofMinutes(10);
 
-  /// The cooldown after a snapshot, as a multiple of its duration. It prevents repeated gaps or
-  /// failed verifications from keeping a member busy.
+  /// The cooldown after a snapshot, as a multiple of the time that the snapshot took. Without it,
+  /// repeated log gaps or failed verifications would keep a member busy with snapshots.
   private static final int COOLDOWN_FACTOR = 4;
 
   private final Agent.Parts parts;
@@ -54,7 +54,8 @@ final class SnapshotTaker {
   /// snapshot.
   private volatile long gapBefore;
 
-  /// The ID of a backup that failed verification together with its log.
+  /// The ID of a backup whose verification (a replay of its snapshot and the log after it) has
+  /// failed.
   private volatile String failedBackupId = "";
 
   private Instant cooldownUntil = Instant.EPOCH;
@@ -279,7 +280,8 @@ final class SnapshotTaker {
     if (policy.paused() || backups.isEmpty() || hasNothingToPrune(now)) {
       return;
     }
-    // List the backups again, because one that retention would keep may have been deleted.
+    // List the backups again before pruning. A backup that the retention policy counts on keeping
+    // may have been deleted in the meantime.
     refreshBackups();
     List<Manifest> kept = policy.retention().backupsToKeep(backups, now);
     if (!kept.isEmpty()) {

@@ -50,7 +50,7 @@ public final class Archive {
     this.manifests = new Manifests(store, snapshots, new ManifestFormat(clusterId, codec), scratch);
   }
 
-  /// The id of a backup that begins now.
+  /// The ID of a backup that starts at this time.
   public static String backupIdAt(Instant now) {
     return Manifests.ID_FORMAT.format(now);
   }

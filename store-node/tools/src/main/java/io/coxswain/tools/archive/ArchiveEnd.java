@@ -20,9 +20,9 @@ import org.slf4j.LoggerFactory;
 public record ArchiveEnd(long index, long revision, long incarnation, LogDigest digest) {
   private static final Logger LOG = LoggerFactory.getLogger(ArchiveEnd.class);
 
-  /// How many trailing segments are read at most. One may not suffice: segments of earlier releases
-  /// have no digest of the preceding entries, and the last may hold only a new leader's empty
-  /// entry.
+  /// The maximum number of trailing segments to read. One segment may not suffice: segments of
+  /// earlier releases have no digest of the preceding entries, and the last segment may hold only a
+  /// new leader's empty entry.
   private static final int SEGMENTS_MAX = 16;
 
   private static final ArchiveEnd EMPTY = new ArchiveEnd(0, 0, 0, LogDigest.UNKNOWN);

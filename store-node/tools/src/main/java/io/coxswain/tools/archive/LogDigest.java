@@ -18,7 +18,7 @@ public record LogDigest(List<EntryRange> ranges) {
   /// The number of entries in a block. It is part of the stored format.
   public static final int BLOCK = 64;
 
-  /// The first index of the block that has this entry.
+  /// The first index of the block that contains this entry.
   public static long blockStart(long index) {
     return (index - 1) / BLOCK * BLOCK + 1;
   }

@@ -49,7 +49,8 @@ record ManifestFormat(String clusterId, Codec codec) {
       throw new IOException(
           "it belongs to the cluster " + replaceControlCharacters(manifest.getClusterId()));
     }
-    // Only the manifests of earlier releases lack the encrypted copy, and they have no cluster ID.
+    // Verify the encrypted copy. It may be absent only if the cluster ID is absent too, as in the
+    // manifests of earlier releases.
     if ((!sealed.isEmpty() || !manifest.getClusterId().isEmpty())
         && !codec.keyId().isEmpty()
         && manifest.getKeyId().equals(codec.keyId())) {

@@ -29,7 +29,8 @@ public record RecoveryTarget(
     return revision.orElse(Long.MAX_VALUE);
   }
 
-  /// Whether a restore would begin with the backup `id` rather than with `base`, based on the time in that ID alone.
+  /// Whether a restore would start from the backup `id` rather than from `base`. This considers
+  /// only the start time that the ID encodes.
   boolean prefersBackup(String id, Manifest base) {
     return backup.isEmpty()
         && revision.isEmpty()

@@ -147,9 +147,9 @@ final class Replay {
       throw new Mismatch(segment, "belongs to another incarnation of the cluster");
     }
     incarnation = batch.getIncarnation();
-    // A batch's incarnation ID does not prove that the ID was assigned by then: a lagging agent can
-    // also record it on entries from before the feature level was raised. A batch that has a
-    // revision does prove it, because the agent had caught up.
+    // Only a batch that has a revision proves that the incarnation ID was already assigned, because
+    // the agent had then caught up. A lagging agent can also record the ID on entries from before
+    // it was assigned, which happens when the feature level is raised.
     incarnationAssigned |= batch.getRevision() != 0;
   }
 

@@ -14,7 +14,8 @@ import java.util.Optional;
 /// separately and never displace the others.
 ///
 /// @param count how many scheduled or requested snapshots to keep, at least 1. Up to the same
-///     number of gap snapshots is kept in addition, if they are newer than the oldest of those.
+///     number of gap snapshots is kept in addition, if they are newer than the oldest scheduled or
+///     requested snapshot that is kept.
 /// @param age the point-in-time recovery window, or empty for no limit. The last backup before the
 ///     window is kept too.
 public record Retention(int count, Optional<Duration> age) {

@@ -27,7 +27,6 @@ public record Scratch(Path directory) implements Closeable {
     }
   }
 
-  /// Creates a scratch directory inside this one.
   public Scratch createChild() throws IOException {
     return createIn(directory);
   }

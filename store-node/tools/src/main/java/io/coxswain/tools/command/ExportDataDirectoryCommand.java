@@ -5,7 +5,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// Gets the data out of a member that cannot start.
+/// Exports the data of a member that cannot start.
 @Command(
     name = "export",
     description = "Export the data of a stopped member as an etcd snapshot file.")

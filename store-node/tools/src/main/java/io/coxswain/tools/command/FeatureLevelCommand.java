@@ -33,7 +33,8 @@ import picocli.CommandLine.Option;
 final class FeatureLevelCommand implements Callable<Integer> {
   private static final Duration DESCRIBE_TIMEOUT = Duration.ofSeconds(10);
 
-  /// Raising the level takes a linearizable read, a request to every member and a write.
+  /// The timeout for raising the feature level, which takes a linearizable read, a request to every
+  /// member and a write.
   private static final Duration RAISE_TIMEOUT = Duration.ofMinutes(2);
 
   @Mixin EndpointOptions cluster = new EndpointOptions();
@@ -94,7 +95,7 @@ final class FeatureLevelCommand implements Callable<Integer> {
     }
   }
 
-  /// The level to request, where 0 is the highest that the member supports.
+  /// The feature level to request. The value 0 requests the highest level that the member supports.
   private int targetLevel(Connection connection) throws IOException {
     if (remote == null) {
       requireSupportInPair(connection);
@@ -119,7 +120,8 @@ final class FeatureLevelCommand implements Callable<Integer> {
   private static void requireSupportInPair(Connection connection) throws IOException {
     Identity member = connection.call(MemberCall.describe(DESCRIBE_TIMEOUT)).getIdentity();
     int current = member.getClusterFeatureLevel();
-    // A pair needs level 2.
+    // Skip the check below feature level 2, where a cluster cannot be in a pair, and if there is no
+    // higher level.
     if (current < 2 || current >= member.getFeatureLevel()) {
       return;
     }

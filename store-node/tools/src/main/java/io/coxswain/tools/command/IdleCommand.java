@@ -4,9 +4,11 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
-/// The main process of the pod in which the kubectl plugin executes `history` and `restore-prefix`; the image has no `sleep`.
+/// The main process of the pod in which the kubectl plugin executes `history` and `restore-prefix`.
+/// It exists because the image has no `sleep` binary.
 ///
-/// It exits once it is alone in its container, so that the pod of a killed plugin releases its volumes.
+/// It exits once no other process runs in its container, so that the pod releases its volumes even
+/// if the plugin was killed.
 @Command(name = "idle", hidden = true, description = "Wait until no other process is running.")
 final class IdleCommand implements Callable<Integer> {
   private static final Duration CHECK_INTERVAL = Duration.ofMinutes(5);

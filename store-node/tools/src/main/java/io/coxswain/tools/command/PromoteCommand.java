@@ -58,7 +58,8 @@ final class PromoteCommand implements Callable<Integer> {
     try {
       pair.withPromoter(PromoteCommand::print, this::run);
     } finally {
-      // The other site's certificate is known only after a call to its cluster.
+      // Print the certificate warnings last, because the expiry of the other site's certificate is
+      // known only after a call to its cluster.
       pair.certificateWarnings().forEach(warning -> print("WARNING: " + warning));
     }
     return 0;

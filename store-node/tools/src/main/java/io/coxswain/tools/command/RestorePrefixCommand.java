@@ -29,7 +29,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// Rebuilds a past state from the backups, and restores one prefix of the running cluster to it.
+/// Rebuilds a past state from the backups, and restores one prefix of the running cluster to that
+/// state.
 @Command(
     name = "restore-prefix",
     description =
@@ -166,7 +167,8 @@ final class RestorePrefixCommand implements Callable<Integer> {
   }
 
   /// Waits until the archive has the cluster's latest writes, and returns false on timeout. The
-  /// agent uploads only every few seconds, and both a recent target and an undo need those writes.
+  /// agent uploads only every few seconds, and those writes are needed to restore to a recent time
+  /// or to undo this restore.
   private boolean awaitArchived(Archive archive, ReadLogResponse live)
       throws IOException, InterruptedException {
     long began = System.nanoTime();

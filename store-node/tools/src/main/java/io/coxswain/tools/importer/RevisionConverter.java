@@ -47,8 +47,8 @@ final class RevisionConverter {
     InternalRaftRequest.Builder request = txn(operations);
     if (request.build().getSerializedSize() > REQUEST_BYTES_MAX
         && events.stream().allMatch(RevisionConverter::isDelete)) {
-      // No etcd request could list this many non-adjacent keys, so a lease revocation must have
-      // deleted them.
+      // The deletions do not fit into one request, so no etcd request could have listed them. A
+      // lease revocation must have deleted the keys.
       for (KeyValue first :
           target.range(RangeRequest.newBuilder().setKey(key(events.getFirst()))).getKvsList()) {
         request.clear().getLeaseRevokeBuilder().setID(first.getLease());

@@ -83,8 +83,8 @@ final class Switchover {
     }
   }
 
-  /// Resolves an attempt in progress. It succeeds if the new cluster accepts writes; otherwise etcd
-  /// is unfenced and it fails.
+  /// Resolves an attempt in progress. The attempt succeeds if the new cluster accepts writes.
+  /// Otherwise etcd is unfenced and the attempt fails.
   void completeOrRollBack() throws IOException {
     Switch.Step step = last.getStep();
     if (!isInProgress()) {

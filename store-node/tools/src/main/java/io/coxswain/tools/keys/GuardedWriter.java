@@ -17,13 +17,13 @@ import java.util.List;
 
 /// Writes changes in bounded transactions that fail if another client has written in between.
 final class GuardedWriter {
-  /// The most keys and bytes per transaction, below the defaults of `--max-txn-ops` and
-  /// `--max-request-bytes`.
+  /// The maximum number of keys and bytes per transaction. Both are below the defaults of
+  /// `--max-txn-ops` and `--max-request-bytes`.
   static final int TXN_KEYS_MAX = 100;
 
   private static final int TXN_BYTES_MAX = 256 << 10;
 
-  /// The most keys in a prefix for which a transaction checks the whole prefix for concurrent
+  /// The largest prefix, in keys, for which each transaction checks the whole prefix for concurrent
   /// writes. That check makes every member scan the prefix while other writes wait.
   private static final int COMPARED_KEYS_MAX = 10_000;
 

@@ -23,7 +23,8 @@ final class SpaceCheck {
   /// varints.
   private static final int RECORD_BYTES = 32;
 
-  /// The most by which a member overestimates the size of a put when it checks a tenant's limit.
+  /// The maximum number of bytes by which a member overestimates the size of a put when it checks a
+  /// tenant's limit.
   private static final int TENANT_MARGIN_BYTES = 40;
 
   private static final int QUOTA_MARGIN_BYTES = 256;

@@ -44,8 +44,8 @@ final class EtcdEntries {
               .formatted(entry.getIndex()));
     }
     if (request.hasCompaction() || request.hasLeaseGrant() || request.hasLeaseCheckpoint()) {
-      // etcd authorizes these requests before it proposes them, if at all, and not when it applies
-      // them.
+      // Bypass authorization, because etcd does not check these requests when it applies them. It
+      // authorizes them, if at all, before it proposes them.
       change.setRequest(Target.encodePreauthorized(request.toBuilder()));
     } else if (request.getAllFields().keySet().stream()
         .anyMatch(field -> !WITHOUT_EFFECT.contains(field.getName()))) {

@@ -149,7 +149,8 @@ final class Follower {
     return index <= state.getLastIndex() && termAt(index) == term;
   }
 
-  /// Returns an entry's term. Entries before the commit index may have been trimmed.
+  /// Returns an entry's term. Do not call it for an entry before the commit index, which may have
+  /// been trimmed.
   private long termAt(long index) throws IOException {
     return index == 0 ? 0 : Entry.parseFrom(journal.get(index).orElseThrow()).getTerm();
   }

@@ -31,8 +31,8 @@ final class CompactedChanges {
   private final long compacted;
   private final Consumer<Event> events;
 
-  /// The promoted cluster's keys that were created before the first lost revision, and that have
-  /// been fetched but not yet compared.
+  /// The keys that have been fetched from the promoted cluster but not yet compared. Only keys
+  /// created before the first lost revision are queued.
   private final Deque<ByteString> inherited = new ArrayDeque<>();
 
   /// The start key of the next page to read from the promoted cluster, or empty after the last

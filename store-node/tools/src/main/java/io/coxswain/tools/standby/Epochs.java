@@ -10,7 +10,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// Orders the promotions of two clusters. A cluster's epoch is the log position of its last
-/// promotion, and each promotion records how much of the other cluster's log it knew (decision 095).
+/// promotion, and each promotion records the last position in the other cluster's log that the
+/// promoted cluster knew of (decision 095).
 final class Epochs {
   private Epochs() {}
 
@@ -47,8 +48,8 @@ final class Epochs {
         && !precedes(other, known, other.getState().getPromotion().getStart());
   }
 
-  /// Compares two positions in a cluster's log. A quorum recovery reuses indexes, so the incarnation
-  /// counts first. An unset position precedes all others.
+  /// Compares two positions in a cluster's log. A quorum recovery reuses indexes, so the
+  /// incarnations are compared before the indexes. An unset position precedes all others.
   private static boolean precedes(StandbyStatus cluster, LogPosition one, LogPosition other) {
     List<Long> order =
         Stream.concat(

@@ -30,7 +30,8 @@ public final class PairMonitor {
   private volatile boolean specDiffers;
   private volatile ReplicatorReport report = ReplicatorReport.getDefaultInstance();
 
-  /// The primary's revision at the previous check.
+  /// The revision that the standby should have reached: the primary's revision at the previous
+  /// check.
   private long dueRevision;
 
   private int checksSinceComparison;
@@ -79,7 +80,8 @@ public final class PairMonitor {
     try {
       pair.local().publish(report().getSite());
     } catch (IOException failed) {
-      // The check reports members that are down, and those of release 0.3 accept no report.
+      // Only log the failure. The takeover check already reports members that are down, and members
+      // of release 0.3 never accept a report.
       LOG.atDebug()
           .addKeyValue("reason", Failures.describe(failed))
           .log("cannot publish this site's report");

@@ -128,7 +128,8 @@ public final class PairTable {
       return localIsSecond && (state() == PairState.SUPERSEDED || state() == PairState.FENCED);
     }
 
-    /// Whether the local cluster is the primary, and the remote one cannot become one by itself.
+    /// Whether the local cluster is the primary, and the remote cluster cannot become a primary by
+    /// itself.
     boolean isLocalSolePrimary() {
       return !localIsSecond
           && Set.of(PairState.FENCED, PairState.FOLLOWING, PairState.DIVERGED).contains(state());
@@ -166,8 +167,8 @@ public final class PairTable {
         : BootstrapVerdict.REMOTE_EMPTY;
   }
 
-  /// Whether a cluster may be raised to a feature level without asking the other cluster. A primary
-  /// counts as part of a pair only while its replicator publishes reports.
+  /// Whether a cluster may be raised to a feature level without querying the other cluster. A
+  /// primary counts as part of a pair only while its replicator publishes reports.
   public static boolean allowsFeatureLevel(StandbyStatus cluster, int level) {
     return cluster.hasSite()
         ? cluster.getSite().getRemoteSupportedLevel() >= level

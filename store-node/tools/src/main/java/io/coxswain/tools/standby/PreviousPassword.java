@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 
-/// Keeps the last password that the local standby accepted in the file `previous-password`. A standby
-/// learns a new password only by replication, and the replicator needs the old one to replay it.
+/// Keeps the last password that the local standby accepted in the file `previous-password`. A
+/// standby learns a new password only by replication, so the replicator must log in with the old
+/// password to replay the change.
 public final class PreviousPassword {
   private static final Duration INTERVAL = Duration.ofMillis(500);
   private static final Duration RETRY_MAX = Duration.ofSeconds(30);
@@ -44,7 +45,8 @@ public final class PreviousPassword {
 
   /// Updates the file if necessary, and returns the delay until the next check.
   Duration step() throws IOException {
-    // A password behind a symbolic link may be in safer storage than this directory.
+    // Do not copy a password that is behind a symbolic link. It may be in safer storage than this
+    // directory.
     if (localStatus.get().getState().getRole() == Role.STANDBY
         && Files.isRegularFile(
             directory.resolve(ClientCredentials.PASSWORD), LinkOption.NOFOLLOW_LINKS)
@@ -61,7 +63,7 @@ public final class PreviousPassword {
   }
 
   private void save(String password) throws IOException {
-    // Only its owner can read a temporary file.
+    // Write to a temporary file, which is created readable only by its owner.
     Path next = Files.createTempFile(directory, ClientCredentials.PREVIOUS_PASSWORD, null);
     try {
       Files.writeString(next, password + "\n", StandardOpenOption.SYNC);

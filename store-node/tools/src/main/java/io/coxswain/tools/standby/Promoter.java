@@ -35,7 +35,7 @@ public final class Promoter {
     this.progress = progress;
   }
 
-  /// A planned switchover, which loses nothing.
+  /// Performs a planned switchover, which loses no writes.
   public void switchOver() throws IOException {
     StandbyStatus standby = pair.local().describe();
     if (PairTable.isPrimary(standby)) {

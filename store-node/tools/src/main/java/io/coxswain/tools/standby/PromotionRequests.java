@@ -24,7 +24,8 @@ public final class PromotionRequests {
   private final Set<String> seen = new HashSet<>();
   private Optional<PromotionRequest> last = Optional.empty();
 
-  /// What a request asks for. The first kind whose prefix starts the request's name applies.
+  /// The kind of promotion that a request asks for. It is the first constant whose prefix starts
+  /// the request's name.
   public enum Kind {
     UNFENCE("force-unfence-"),
     FORCE("force-"),

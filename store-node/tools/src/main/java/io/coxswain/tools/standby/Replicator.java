@@ -19,9 +19,10 @@ import java.util.OptionalLong;
 /// Executes the automatic transitions of the [PairTable], one step at a time. Not thread-safe,
 /// except for [#status()].
 public final class Replicator {
-  /// The minimum size of the replay window, which limits the entries in one request. A member
-  /// accepts a range deletion or a lease revocation only on its own. The window shrinks at such an
-  /// entry, so that a long run of them is not resent with every request.
+  /// The minimum size of the replay window, which limits the number of entries in one request. A
+  /// member applies a range deletion or a lease revocation only on its own, and drops the rest of
+  /// the request. The window shrinks at such an entry, so that a long run of them is not resent
+  /// with every request.
   private static final int WINDOW_MIN = 16;
 
   /// A step reads the log up to this many times, so that a standby that is catching up does not
@@ -48,7 +49,7 @@ public final class Replicator {
     SWITCHING
   }
 
-  /// @param archive the primary's backups, for entries that its members have released
+  /// @param archive the primary's backups, for entries that its members have discarded
   public Replicator(Pair pair, Optional<ArchivedLog> archive) {
     this.pair = pair;
     this.archive = archive;

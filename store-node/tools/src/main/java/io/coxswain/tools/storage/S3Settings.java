@@ -65,7 +65,8 @@ public record S3Settings(
             // support Content-MD5.
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-            // The JDK drops the body of a response that rejects `Expect: 100-continue`.
+            // Disable `Expect: 100-continue`, because the JDK drops the body of a response that
+            // rejects it, and with it the error message.
             .serviceConfiguration(
                 s3 -> s3.chunkedEncodingEnabled(false).expectContinueEnabled(false))
             .overrideConfiguration(calls -> calls.apiCallAttemptTimeout(ATTEMPT_TIMEOUT));

@@ -195,7 +195,7 @@ public final class S3Store implements ObjectStore {
     try {
       client.deleteObject(delete -> delete.bucket(bucket).key(prefix + key));
     } catch (NoSuchKeyException _) {
-      // Unlike S3, Google Cloud Storage reports an object that is already deleted.
+      // The object is already deleted. Google Cloud Storage reports this as an error, unlike S3.
     } catch (SdkException | UncheckedIOException failed) {
       throw toStorageFailure("cleaned up", failed);
     }
