@@ -65,6 +65,7 @@ nav:
       - docs/reference/storebackup.md
       - Objects, ports and RBAC: docs/reference/objects.md
       - Deadlines: docs/reference/deadlines.md
+      - Thresholds: docs/reference/thresholds.md
       - kubectl coxswain: docs/cli.md
       - docs/conditions.md
       - docs/flags.md

@@ -11,8 +11,7 @@ import java.util.function.LongPredicate;
 /// A request can be appended only in the term in which it was submitted, because the leader drops
 /// proposals from other terms. Terms in a log never decrease. So once this member has applied an
 /// entry of a later term, a request from an earlier term that was not applied can never commit.
-/// Only then is it safe to propose it again (timing.md, "Requests in flight survive"; Raft thesis
-/// 3.6.3).
+/// Only then is it safe to propose it again (Raft thesis 3.6.3).
 final class InFlightProposals {
   private record SubmittedProposal(ConsensusEvent.Propose request, long term) {}
 
