@@ -138,8 +138,8 @@ final class KubernetesReader {
   /// Dependent objects are read in reverse order of creation. So if a StatefulSet is seen, so is
   /// its genesis ConfigMap, and if a pod is seen, so is its PVC.
   ///
-  /// @param withSecrets whether the spec enables TLS. A cluster that never used TLS needs no
-  ///     permission to read Secrets.
+  /// @param withSecrets whether the spec enables TLS. Otherwise Secrets are read only if the members
+  ///     have used TLS, so that a plaintext cluster needs no permission to read them.
   FetchedObjects readOwnedObjects(
       ClusterNames names, StoreClusterView cluster, boolean withSecrets) {
     StoreClusterSpec spec = cluster.spec().spec();
@@ -177,7 +177,10 @@ final class KubernetesReader {
     Map<ObjectView.Key, String> unreadable = new ConcurrentHashMap<>();
     List<CompletableFuture<Optional<HasMetadata>>> others =
         new ArrayList<>(readAsync(baseObjectReads(names), unreadable));
-    if (withSecrets || await(genesis).map(genesisOf).filter(GenesisView::tls).isPresent()) {
+    others.addAll(readAsync(auxiliaryObjectReads(names, cluster), unreadable));
+    if (withSecrets
+        || await(genesis).map(genesisOf).filter(GenesisView::tls).isPresent()
+        || Views.anyAcceptsTls(await(statefulSet), await(pods), await(volumes))) {
       Stream<String> ofUsers =
           spec.wantedUsers().stream().map(user -> names.userSecret(user.name()));
       others.addAll(
@@ -185,7 +188,6 @@ final class KubernetesReader {
               secretReads(names, Stream.concat(names.secrets().stream(), ofUsers)), unreadable));
       others.addAll(readAsync(certificateReads(names), unreadable));
     }
-    others.addAll(readAsync(auxiliaryObjectReads(names, cluster), unreadable));
     List<HasMetadata> readOthers = awaitExisting(others);
     // Read the source Secrets after the cert-manager Certificates, so that a ready Certificate's
     // Secret does not appear to be missing.

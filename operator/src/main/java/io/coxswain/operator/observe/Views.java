@@ -101,6 +101,15 @@ final class Views {
             .orElse(Transport.PLAINTEXT));
   }
 
+  /// Whether the pod template, a pod or a PVC is annotated with a transport that accepts TLS.
+  static boolean anyAcceptsTls(
+      Optional<StatefulSet> set, List<Pod> pods, List<PersistentVolumeClaim> volumes) {
+    return set.filter(found -> of(found).template().transport().acceptsTls()).isPresent()
+        || Stream.<HasMetadata>concat(pods.stream(), volumes.stream())
+            .map(object -> parseTemplateMark(object.getMetadata().getAnnotations()))
+            .anyMatch(mark -> mark.transport().acceptsTls());
+  }
+
   static Optional<Transport> parseTransport(String text) {
     return Arrays.stream(Transport.values())
         .filter(transport -> transport.name().equals(text))
