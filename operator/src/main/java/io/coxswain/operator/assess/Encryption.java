@@ -45,20 +45,18 @@ public final class Encryption {
       // Keep the current transport until the certificates are issued.
       return templateTransport(view).orElse(requested);
     }
-    if (requested == Transport.BOTH || (requested == Transport.PLAINTEXT && !hasTls(view))) {
+    boolean unchanged = presentTransports(view).allMatch(requested::equals);
+    // An external member's https URL does not imply that local members have certificates, so a
+    // plaintext cluster ignores the member list.
+    if (requested == Transport.BOTH || (requested == Transport.PLAINTEXT && unchanged)) {
       return requested;
     }
     return view.membership()
         .map(
             list -> allPeerUrlsMatch(list, requested == Transport.TLS) ? requested : Transport.BOTH)
         .or(() -> templateTransport(view))
-        // The member list and the pod template are unknown. If the members last accepted plaintext,
-        // accept both transports, because their peer URLs may be either http or https.
-        .orElseGet(() ->
-            requested == Transport.TLS
-                    && recordedTransport(view).filter(Transport::acceptsPlaintext).isPresent()
-                ? Transport.BOTH
-                : requested);
+        // Without a member list, the peer URLs may be either http or https during a change.
+        .orElse(unchanged ? requested : Transport.BOTH);
   }
 
   /// The transport that the members last ran with, as recorded on their PVCs; empty if no PVC
@@ -71,13 +69,12 @@ public final class Encryption {
         .findFirst();
   }
 
-  /// Whether the pod template or any pod uses TLS. An external member's https URL does not count,
-  /// because it does not imply that local members have certificates.
-  private static boolean hasTls(ClusterView view) {
+  /// The transports of the pods and of their template. The PVCs' record stands in for the template
+  /// of a deleted StatefulSet.
+  private static Stream<Transport> presentTransports(ClusterView view) {
     return Stream.concat(
-            templateTransport(view).stream(),
-            view.pods().values().stream().map(pod -> pod.template().transport()))
-        .anyMatch(Transport::acceptsTls);
+        templateTransport(view).or(() -> recordedTransport(view)).stream(),
+        view.pods().values().stream().map(pod -> pod.template().transport()));
   }
 
   private static boolean initialMembersUseTls(ClusterView view) {

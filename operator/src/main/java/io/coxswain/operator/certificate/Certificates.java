@@ -81,11 +81,10 @@ public final class Certificates {
     return new Certificates(view).secrets();
   }
 
-  /// Whether the cluster needs certificates. After `spec.tls` is removed, existing ones are needed
-  /// until the members stop accepting TLS.
+  /// Whether the cluster needs certificates. After `spec.tls` is removed, they are needed until the
+  /// members stop accepting TLS.
   private static boolean areNeeded(ClusterView view) {
-    return view.spec().tls() != null
-        || (!view.secrets().isEmpty() && Encryption.nextPodTransport(view).acceptsTls());
+    return view.spec().tls() != null || Encryption.nextPodTransport(view).acceptsTls();
   }
 
   /// Whether a required Secret is unreadable or not owned by the cluster, which makes the others

@@ -22,6 +22,9 @@ public class OverlappingFailuresTest {
       new OverlappingFailuresTest().aReplacementWaitsForTheCleanupOfARemovedMember();
       new OverlappingFailuresTest().aScaleOutWaitsForTheCleanupOfARemovedMember();
       new OverlappingFailuresTest().aQuorumRecoveryFirstStopsTheOtherRunningMember();
+      new InterruptedTlsChangeIT()
+          .turningTlsOffKeepsTheMembersConnected(
+              InterruptedTlsChangeIT.Interruption.STATEFUL_SET_DELETED);
     }
   }
 
