@@ -1,6 +1,5 @@
 package io.coxswain.server.base.tls;
 
-import com.google.common.net.InetAddresses;
 import io.coxswain.certificates.HostNames;
 import io.coxswain.server.base.config.TlsSettings;
 import io.coxswain.server.base.tls.HandshakeFailure.Kind;
@@ -76,19 +75,20 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
           jdk.checkServerTrusted(LenientLeaf.replaceIn(chain), authType);
           String host = engine.getPeerHost().replaceFirst("\\.$", "");
           if (!HostNames.coversHost(chain[0], host)
-              && !isTrustedByCommonName(jdk, chain, authType, engine)) {
+              && !passesJdkHostCheck(jdk, chain, authType, engine)) {
             throw new Rejection(presented.hostNameFailure(host));
           }
         });
   }
 
-  /// Whether the certificate has no DNS name and the JDK accepts its common name as the dialed host.
-  /// etcd rejects such a peer, but a cluster of an earlier release may depend on it.
-  private static boolean isTrustedByCommonName(
+  /// Whether the JDK accepts the certificate for the dialed host. Unlike etcd, it accepts a partial
+  /// wildcard, and the common name of a certificate without DNS names. Existing clusters may depend
+  /// on both.
+  private static boolean passesJdkHostCheck(
       X509ExtendedTrustManager jdk, X509Certificate[] chain, String authType, SSLEngine engine) {
     try {
       jdk.checkServerTrusted(chain, authType, engine);
-      return HostNames.listAll(chain[0]).stream().allMatch(InetAddresses::isInetAddress);
+      return true;
     } catch (CertificateException _) {
       return false;
     }
