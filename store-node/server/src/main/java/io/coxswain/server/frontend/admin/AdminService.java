@@ -53,9 +53,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /// Implements `coxswain.admin.v1.Admin` for one member. A conditional request carries the epoch,
-/// index or version that the caller expects, and the component that decides the change compares it.
-/// ABORTED means that the expected value was stale and nothing changed. FAILED_PRECONDITION means
-/// that the change is currently not possible.
+/// index or version that the caller expects, and the component that makes the change compares that
+/// value with the current one. ABORTED means that the expected value was stale and nothing changed.
+/// FAILED_PRECONDITION means that the change is currently not possible.
 public final class AdminService extends AdminGrpc.AdminImplBase {
 
   private final AdminBackend backend;

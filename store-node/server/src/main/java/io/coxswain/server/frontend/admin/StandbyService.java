@@ -24,7 +24,8 @@ import java.util.function.Supplier;
 
 /// Implements `coxswain.standby.v1.Standby`, which reads and changes the cluster's standby state.
 public final class StandbyService extends StandbyGrpc.StandbyImplBase {
-  /// A replicator publishes its report every ten seconds, except while it compares hashes.
+  /// How long a replicator's last report stays in the status. A replicator publishes a report every
+  /// ten seconds, but pauses while it compares hashes.
   private static final Duration REPORT_LIFETIME = Duration.ofMinutes(5);
 
   private final Proposals proposals;
@@ -73,7 +74,7 @@ public final class StandbyService extends StandbyGrpc.StandbyImplBase {
 
   @Override
   public void publish(SiteReport request, StreamObserver<PublishResponse> client) {
-    // Without unknown fields, the retained report has a bounded size.
+    // Drop unknown fields, so that the retained report has a bounded size.
     SiteReport report =
         request.toBuilder().setUnknownFields(UnknownFieldSet.getDefaultInstance()).build();
     published = Optional.of(new Published(report, clock.nanoTime()));

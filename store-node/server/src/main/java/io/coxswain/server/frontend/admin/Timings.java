@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /// Changes the replicated heartbeat interval and election timeout, and reports the measurements
-/// behind them.
+/// from which they are derived.
 public interface Timings {
 
   /// Proposes new timeouts. The epoch of `next` must follow the epoch that the caller last read.

@@ -165,9 +165,9 @@ public final class ClientApi {
     return redirects;
   }
 
-  /// Adds authorization to a service that is not one of [#services()]. Calls that require the root
-  /// role wait until this member has caught up, so that its users and roles are current. Other
-  /// calls start immediately.
+  /// Adds authorization to a service that is not one of [#services()]. The service's calls that
+  /// require the root role wait until this member has caught up, so that its users and roles are
+  /// current. Other calls start immediately.
   public ServerServiceDefinition withAuthorization(ServerServiceDefinition service) {
     ServerServiceDefinition.Builder guarded =
         ServerServiceDefinition.builder(service.getServiceDescriptor());
@@ -249,8 +249,8 @@ public final class ClientApi {
   }
 
   /// Closes the streams of clients that require a leader (`hasleader`). Call it when no leader has
-  /// been known for three election timeouts. etcd waits that long because reopening streams costs
-  /// much more than rejecting new ones.
+  /// been known for three election timeouts. etcd waits that long too, because closing open
+  /// streams, which clients must then reopen, costs much more than rejecting new ones.
   public void endStreamsThatRequireLeader() {
     leaderRequired.closeStreams();
   }

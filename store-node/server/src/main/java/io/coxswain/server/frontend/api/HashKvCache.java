@@ -16,11 +16,12 @@ import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 
 /// Keeps the `HashKV` result for a revision unchanged after that revision is compacted, as etcd
-/// does. etcd hashes all data in every compaction. Compaction here reads only changed keys, so this
-/// class caches the hashes that clients have requested instead.
+/// does. etcd can do so because it hashes all data in every compaction. Coxswain's compaction reads
+/// only changed keys, so this class instead caches the hashes that clients have requested.
 ///
-/// Backup agents compare the hash with a snapshot's, so they bypass the cache with [FreshHash].
-/// Agents of feature level 1 do not send that header, so nothing is cached at that level.
+/// Backup agents need the hash of the data as it is now, to compare it with a snapshot's. They
+/// bypass the cache with the [FreshHash] header. Agents of feature level 1 do not send that header,
+/// so nothing is cached at that level.
 final class HashKvCache implements Hashes, ServerInterceptor {
   private static final int REMEMBERED_MAX = 10;
   private static final Context.Key<Boolean> FRESH = Context.keyWithDefault("fresh hash", false);

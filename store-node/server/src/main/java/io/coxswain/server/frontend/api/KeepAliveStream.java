@@ -136,8 +136,8 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
             .build());
   }
 
-  /// Returns unused slots to the pool, and requests another renewal if there is a slot for it.
-  /// Called when the client has read all responses.
+  /// Returns unused slots to the pool, and asks gRPC for the client's next keep-alive request if
+  /// there is a slot for it. Called when the client has read all responses.
   private void requestNext() {
     int needed = renewals.size();
     if (borrowed > needed) {

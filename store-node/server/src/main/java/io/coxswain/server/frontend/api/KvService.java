@@ -213,8 +213,9 @@ final class KvService extends KVGrpc.KVImplBase {
   }
 
   /// Waits for ReadIndex, and then rejects the read unless this cluster is a primary. A cluster
-  /// that replicates from another one would return stale data. Checking the role after the wait
-  /// lets every member serve reads as soon as a switchover is committed.
+  /// that replicates from another one would return stale data. The role is checked after the wait,
+  /// when this member has applied any committed promotion, so that reads succeed on every member as
+  /// soon as the promotion commits.
   private CompletableFuture<Void> awaitReadIndex(Message request) {
     return reads
         .awaitReadIndex()

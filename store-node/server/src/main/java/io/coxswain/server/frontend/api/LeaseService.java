@@ -132,8 +132,9 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     replies.reply(client, allowed, () -> responses.listLeases(call));
   }
 
-  /// Runs `call` only on a primary cluster, because only a primary tracks lease expiry. A member
-  /// that has yet to apply a promotion rejects the call, and the client retries.
+  /// Runs `call` only on a primary cluster, because only a primary tracks lease expiry. If this
+  /// member has not applied the cluster's promotion to primary yet, it rejects the call, and the
+  /// client retries.
   private <T> CompletableFuture<T> runIfPrimary(Supplier<CompletableFuture<T>> call) {
     return RequestFailed.catchRejection(() -> {
       facts.role().requirePrimary();

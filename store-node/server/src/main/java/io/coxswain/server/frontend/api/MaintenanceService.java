@@ -80,7 +80,8 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
             .setRaftIndex(facts.committedIndex())
             .setRaftAppliedIndex(facts.appliedIndex())
             .setRaftTerm(facts.raftTerm())
-            // Both fields report the logical size, because defragmentation would free nothing.
+            // `dbSize` and `dbSizeInUse` both report the logical size, because defragmentation
+            // would free nothing.
             .setDbSize(facts.dbSizeInUseBytes())
             .setDbSizeInUse(facts.dbSizeInUseBytes())
             .setDbSizeQuota(facts.quotaBytes())

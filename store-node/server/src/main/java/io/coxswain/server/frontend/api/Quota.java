@@ -22,15 +22,17 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /// Rejects writes that would exceed the storage quota and proposes the NOSPACE alarm, which makes
-/// every member reject them until it is disarmed. The local size is checked only before proposing.
-/// The outcome of an entry in the Raft log depends only on replicated state.
+/// every member reject such writes until it is disarmed. This member's database size is checked
+/// only before proposing, because the result of applying an entry must depend only on replicated
+/// state.
 ///
-/// While the alarm is active, etcd appends every write to the log and rejects it when it is
-/// applied, which would use up the rest of a full disk. This class rejects the write before
-/// proposing it, after a linearizable read has confirmed that the alarm is still active.
+/// While the alarm is active, etcd appends every write to the log and rejects it only when it is
+/// applied. On a nearly full disk, those entries would use up the remaining space. This class
+/// therefore rejects the write before proposing it, after a linearizable read has confirmed that
+/// the alarm is still active.
 ///
-/// Costs are etcd's estimates (`server/storage/quota.go`), in bytes, plus the values that
-/// `ignore_value` writes again.
+/// The cost of a write is etcd's estimate in bytes (`server/storage/quota.go`), plus the size of
+/// any stored value that `ignore_value` writes again.
 final class Quota {
   /// The cost of a write that is accepted even when the store is full.
   static final long NO_COST = 0;
@@ -74,8 +76,8 @@ final class Quota {
     return cost != NO_COST && (facts.isDiskSpaceLow() || !hasSpaceFor(cost));
   }
 
-  /// Fails with NOSPACE after raising the alarm. Does not raise it if it is already active, or if
-  /// disk space is low, in which case the disk space monitor raises it.
+  /// Raises the NOSPACE alarm, and then fails with NOSPACE. Nothing is raised if the alarm is
+  /// already active. If disk space is low, raising the alarm is left to the disk space monitor.
   CompletableFuture<Void> raiseAlarmAndReject() {
     if (facts.isDiskSpaceLow() || isAlarmActive()) {
       return CompletableFuture.failedFuture(new RequestFailed(WireError.NO_SPACE));

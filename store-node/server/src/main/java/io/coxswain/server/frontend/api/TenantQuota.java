@@ -27,12 +27,12 @@ import java.util.stream.Stream;
 /// Rejects a write that exceeds a tenant's limits before it is proposed, so that it uses no space
 /// in the Raft log, which all tenants share. No alarm is raised.
 ///
-/// The limits are checked again when an entry is applied. If only one branch of a transaction
-/// exceeds them, that later check decides.
+/// The limits are checked again when an entry is applied. A transaction that exceeds them in only
+/// one branch is proposed, and is rejected at that point if the branch runs.
 final class TenantQuota {
-  /// Reserves the last fifth of the key index: large tenants that have limits cannot add keys
-  /// there. A tenant with long keys could otherwise fill the index without reaching its byte limit,
-  /// which raises NOSPACE for all clients.
+  /// Keeps the last fifth of the key index free from large tenants that have limits. A tenant with
+  /// long keys could otherwise fill the index without reaching its byte limit, and a full index
+  /// raises NOSPACE for all clients.
   private static final int INDEX_RESERVE_DIVISOR = 5;
 
   private static final CompletableFuture<Void> ADMITTED = CompletableFuture.completedFuture(null);
@@ -70,8 +70,8 @@ final class TenantQuota {
   }
 
   /// Counts the exceeded limits in the metrics, and rejects the write if one of them is enforced.
-  /// If the write is accepted, only the key memory limit is counted here, because the other limits
-  /// are counted when the write is applied.
+  /// For an accepted write, only an exceeded key memory limit is counted here. The other limits are
+  /// counted when the write is applied.
   private void recordAndEnforceLimits(List<TenantExcess> excesses) {
     boolean rejected = TenantExcess.anyEnforced(excesses);
     for (TenantExcess excess : excesses) {
@@ -120,8 +120,9 @@ final class TenantQuota {
   /// Returns `excesses` plus an entry for each tenant that uses too much of the key index to add
   /// keys.
   ///
-  /// Members differ in memory, so this check must run before proposing. It is not known yet which
-  /// transaction branch will run, so `demand` includes the puts of all branches.
+  /// This check cannot run when the entry is applied, because members differ in memory and would
+  /// reach different results. It is not known yet which transaction branch will run, so `demand`
+  /// includes the puts of all branches.
   private List<TenantExcess> addExceededKeyMemoryLimits(
       List<TenantExcess> excesses, TenantSpace space, Supplier<TenantDemand> demand) {
     long size = memory.bytesMax(Share.KEY_INDEX);

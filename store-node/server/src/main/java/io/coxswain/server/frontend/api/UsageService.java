@@ -161,6 +161,8 @@ final class UsageService extends UsageGrpc.UsageImplBase implements ServerInterc
     }
   }
 
+  /// Responds with the result of `work`, or rejects the call if `permits` has no permit left.
+  ///
   /// @param work throws [IllegalArgumentException] for a request that is out of bounds
   private <R> void respond(
       StreamObserver<R> client, Semaphore permits, Supplier<CompletableFuture<R>> work) {

@@ -92,8 +92,8 @@ final class WritePipeline {
       return PASSED;
     } catch (RequestFailed invalid) {
       // If the request is invalid and the store is also full, etcd reports NOSPACE. Do the same
-      // only if authentication is disabled: the caller is not authorized yet, and so must not raise
-      // the alarm.
+      // only if authentication is disabled. Otherwise a caller that has not been authorized yet
+      // could raise the alarm.
       if (access.isAuthDisabled() && quota.isExceededBy(write.storedBytes)) {
         return quota.raiseAlarmAndReject();
       }

@@ -84,9 +84,9 @@ final class Writes {
     return role.get().isPrimary() ? result : result.exceptionallyCompose(this::translateRoleError);
   }
 
-  /// Replaces `NOT_CAPABLE` with the error that says that this cluster is not a primary. The role
-  /// is not checked before proposing, because this member may not have applied the cluster's
-  /// promotion yet.
+  /// Replaces the generic `NOT_CAPABLE` error of a rejected write with a specific one if this
+  /// cluster is not a primary. The cluster's role is not checked before proposing, because this
+  /// member may not have applied a promotion to primary yet.
   private CompletableFuture<Applied> translateRoleError(Throwable failure) {
     if (Causes.unwrap(failure) instanceof RequestFailed failed
         && failed.error() == WireError.NOT_CAPABLE) {

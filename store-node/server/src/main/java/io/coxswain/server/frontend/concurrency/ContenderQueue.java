@@ -165,7 +165,8 @@ final class ContenderQueue {
 
   /// Returns the owner's key, if there is one, and the revision of the read.
   RangeResponse readOwner() {
-    // Use a transaction: `Range` would chunk a large value, which in-process calls do not support.
+    // Read in a transaction. A `Range` call would send a large value in chunks, which in-process
+    // calls do not support.
     TxnRequest.Builder read = TxnRequest.newBuilder();
     read.addSuccessBuilder().setRequestRange(contendersQuery().setSortOrder(SortOrder.ASCEND));
     TxnResponse response = services.kv().txn(read.build());

@@ -39,9 +39,10 @@ final class BackgroundSteps {
     scheduleNext();
   }
 
-  /// Schedules the next step with a zero delay, so that socket I/O runs first: Netty drains plain
-  /// tasks without polling its sockets, but polls before it picks up scheduled ones. The step
-  /// itself then runs as a plain task, so that Netty logs its exceptions.
+  /// Schedules the next step as a timer with zero delay, so that socket I/O runs first. Netty runs
+  /// all plain tasks without polling its sockets in between, but polls them before it runs timers.
+  /// The timer then submits the step as a plain task, because Netty logs only the exceptions of
+  /// plain tasks.
   private void scheduleNext() {
     if (!scheduled && !steps.isEmpty()) {
       scheduled = true;

@@ -184,8 +184,8 @@ public final class ClientGateway {
   }
 
   /// Returns an in-process channel that never goes idle. A connected channel opens each call on the
-  /// calling thread, where `ChunkSink.OPENING` identifies the client. A reconnecting channel could
-  /// open the call on another client's thread.
+  /// calling thread, whose `ChunkSink.OPENING` identifies the client. An idle channel would have to
+  /// reconnect first, and could then open the call on another client's thread.
   private static ManagedChannel openInProcessChannel(String name) {
     return InProcessChannelBuilder.forName(name)
         .directExecutor()

@@ -87,7 +87,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
     try {
       super.onHeadersRead(context, streamId, headers, padding, endOfStream);
     } finally {
-      // Set null instead of calling remove(), after which every call would allocate a new
+      // Set null instead of calling remove(). After remove(), every call would allocate a new
       // thread-local entry.
       ChunkSink.OPENING.set(null);
     }

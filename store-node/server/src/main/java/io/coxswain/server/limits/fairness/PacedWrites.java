@@ -27,7 +27,7 @@ public final class PacedWrites {
   /// it.
   private final Map<Holder, WeightedQueue<Write>> queues = new ConcurrentHashMap<>();
 
-  /// The content of all queues, oldest first.
+  /// All queued writes of all holders, oldest first.
   private final SequencedSet<Write> waiting = new LinkedHashSet<>();
 
   public PacedWrites(Pacing pacing, Clock clock) {

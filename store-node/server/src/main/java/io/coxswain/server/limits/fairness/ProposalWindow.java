@@ -11,8 +11,9 @@ import java.util.concurrent.TimeUnit;
 /// stays near the baseline, which is the latency at the smallest window, and shrinks otherwise.
 ///
 /// The baseline is measured in short probes. All members probe at the same wall-clock times.
-/// Otherwise each would mistake the others' queuing delay for network latency, and all windows
-/// would keep growing. Clock skew thus only raises latency under overload.
+/// Otherwise each member would mistake the queuing delay that the others cause for network latency,
+/// and all windows would keep growing. Clock skew between members can therefore raise latency under
+/// overload, but has no other effect.
 final class ProposalWindow {
   static final long MIN = 8 * WriteCost.REQUEST;
 
@@ -22,16 +23,16 @@ final class ProposalWindow {
   private static final long SLACK_NANOS = Duration.ofMillis(1).toNanos();
   private static final long ROUND_NANOS_MIN = Duration.ofMillis(20).toNanos();
 
-  /// The number of rounds for measuring the baseline latency. Two are needed, because writes in the
-  /// first round may still queue behind other members' writes.
+  /// The number of rounds in one probe, which measures the baseline latency. Two are needed,
+  /// because writes in the first round may still queue behind other members' writes.
   private static final int PROBE_ROUNDS = 2;
 
   /// The number of rounds between probes. The resulting period in milliseconds is rounded down to a
   /// power of two, so that the probes of members with different periods still coincide.
   private static final int PERIOD_ROUNDS = 64;
 
-  /// A window that was not filled keeps capacity for a burst of writes. Its size is at least
-  /// [#MIN], plus one write per this many nanoseconds of baseline latency.
+  /// An underused window shrinks, but keeps capacity for a burst of writes. It keeps [#MIN], plus
+  /// one write for every this many nanoseconds of baseline latency.
   private static final long BURST_NANOS_PER_WRITE = Duration.ofMillis(1).toNanos();
 
   private final Clock clock;
@@ -45,7 +46,8 @@ final class ProposalWindow {
   private long latencySumNanos;
   private int samples;
 
-  /// The most work that was already in flight when any write of this round was proposed.
+  /// The peak of the work in flight in this round. It is sampled when a write is proposed, and
+  /// excludes that write.
   private long peakInFlight;
 
   private boolean wasFull;

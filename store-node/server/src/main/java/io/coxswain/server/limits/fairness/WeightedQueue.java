@@ -21,8 +21,8 @@ final class WeightedQueue<T> {
   private final Map<Flow, FlowState> flows = new HashMap<>();
   private final NavigableSet<FlowState> backlogged = new TreeSet<>(earliestFirst);
 
-  /// Flows without waiting requests. Each is kept until the queue's virtual time has caught up with
-  /// its own.
+  /// The flows without waiting requests. Each is kept until the queue's virtual time has caught up
+  /// with the flow's, so that going idle does not erase its recent usage.
   private final NavigableSet<FlowState> idle = new TreeSet<>(earliestFirst);
 
   private double virtualTime;
@@ -48,7 +48,7 @@ final class WeightedQueue<T> {
     state.costs.put(request, cost);
   }
 
-  /// Returns true and charges the flow if a request may skip the queue. It may if the flow has
+  /// Returns true and charges the flow if a request may skip the queue, which is when the flow has
   /// nothing waiting and has not used more than its share.
   boolean trySkipQueue(Flow flow, long cost) {
     if (flows.containsKey(flow)) {
@@ -68,8 +68,8 @@ final class WeightedQueue<T> {
     }
   }
 
-  /// Removes and returns the next request. If there is none, returns null and resets all flows'
-  /// past usage, because there is spare capacity.
+  /// Removes and returns the next request. If there is none, returns null and forgets the past
+  /// usage of all flows, because an empty queue means that they are not competing for capacity.
   @Nullable T poll() {
     FlowState next = backlogged.pollFirst();
     if (next == null) {

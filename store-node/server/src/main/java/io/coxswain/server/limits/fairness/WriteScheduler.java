@@ -21,8 +21,8 @@ public final class WriteScheduler {
   /// does not retry after `too many requests`.
   static final Duration WAIT_MAX = Duration.ofSeconds(10);
 
-  /// The largest proposal window. Three members with full windows stay below 5000 unapplied
-  /// entries, at which a member rejects every write.
+  /// The largest proposal window. A member rejects every write once it has 5000 unapplied entries,
+  /// and three members with full windows stay below that.
   private static final long WINDOW_MAX = 1536 * WriteCost.REQUEST;
 
   private static final CompletableFuture<Void> AT_ONCE = CompletableFuture.completedFuture(null);
@@ -32,7 +32,7 @@ public final class WriteScheduler {
   private final ProposalWindow window;
   private final WeightedQueue<Ticket> queue = new WeightedQueue<>();
 
-  /// The content of the queue, oldest first.
+  /// All queued writes, oldest first.
   private final SequencedMap<Ticket, Flow> waiting = new LinkedHashMap<>();
 
   private final AtomicLong inFlight = new AtomicLong();
@@ -42,8 +42,8 @@ public final class WriteScheduler {
   /// before a write checks for capacity, and read after a write frees capacity.
   private volatile boolean contended;
 
-  /// The total cost of the writes in flight that bypassed the proposal window and its queue. The
-  /// bypass keeps a light writer from waiting behind other clients.
+  /// The total cost of the writes in flight that bypassed the proposal window and its queue. A
+  /// client that writes little may bypass them, so that it does not wait behind other clients.
   private long bypassing;
 
   private long lastAppliedNanos;

@@ -1,7 +1,9 @@
 /// **Schedules writes by weight before they enter the Raft log.**
 ///
-/// The log cannot be reordered, so a queue has to form in front of it. [ProposalWindow] bounds the work that is proposed and not yet applied,
-/// and [WeightedQueue] orders the rest. [PacedWrites] first holds back the writes of paced users. The package starts no thread and does no I/O.
+/// Writes cannot be reordered once they are in the log, so under load they have to queue before it.
+/// [ProposalWindow] bounds the writes that are proposed and not yet applied, and [WeightedQueue]
+/// orders those that wait. Before that, [PacedWrites] delays the writes of users who have used up
+/// their CPU allowance. The package starts no thread and does no I/O.
 ///
 /// Start reading at [WriteScheduler].
 @NullMarked

@@ -1,6 +1,7 @@
 package io.coxswain.server.limits.memory;
 
-/// Where a call comes from. It is for accounting only, and must not be used for authorization.
+/// The client that a call comes from. This record is for accounting only, and must not be used for
+/// authorization.
 ///
 /// @param connection identifies the client's connection
 /// @param address the client's address, for logs

@@ -7,8 +7,10 @@ import java.util.function.LongSupplier;
 
 /// A bounded pool with max-min fair shares. Thread-safe.
 ///
-/// One holder may use all of it. When it is full, a request evicts the newest reservations of the largest holder, provided that this holder has
-/// more than the requester would have. Otherwise the request is rejected. So a holder within an equal share is neither rejected nor evicted.
+/// One holder may use the whole pool. When the pool is full, a request evicts the newest
+/// reservations of the largest holder, provided that this holder has more than the requester would
+/// have afterwards. Otherwise the request is rejected. A holder that stays within an equal share is
+/// therefore neither rejected nor evicted.
 public final class FairPool {
   private final LongSupplier capacity;
   private final UsageByHolder<Reservation> holdings = new UsageByHolder<>();
@@ -17,8 +19,8 @@ public final class FairPool {
   /// The total size of all reservations. It can be read without the lock.
   private volatile long used;
 
-  /// @param capacity supplies the capacity, which may change; no net growth is allowed while usage
-  ///     exceeds it
+  /// @param capacity supplies the capacity, which may change; while usage exceeds the capacity,
+  ///     total usage cannot grow
   public FairPool(LongSupplier capacity) {
     this.capacity = capacity;
   }
@@ -55,9 +57,10 @@ public final class FairPool {
       this.evict = evict;
     }
 
-    /// Changes the size, and evicts others if necessary.
+    /// Changes the reservation's size, and evicts other reservations if necessary.
     ///
-    /// @return false, and nothing changes, if the request is rejected or this reservation was released or evicted
+    /// @return false, without changing anything, if the new size is rejected or this reservation
+    ///     was already released or evicted
     public boolean tryResize(long wanted) {
       long limit = capacity();
       List<Reservation> evicted = List.of();
@@ -93,8 +96,8 @@ public final class FairPool {
     }
   }
 
-  /// Frees the amount `missing` by releasing the newest reservations of holders that use more than
-  /// `level`. Releases nothing if that would not free enough.
+  /// Releases the newest reservations of the holders that use more than `level`, until the amount
+  /// `missing` is free. Releases nothing if that would not free enough.
   private List<Reservation> reclaimFromLargestHolders(long missing, long level) {
     List<Reservation> taken = new ArrayList<>();
     long freed = 0;

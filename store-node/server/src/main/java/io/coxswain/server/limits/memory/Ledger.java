@@ -89,7 +89,8 @@ public final class Ledger {
     }
   }
 
-  /// Sets the usage of a share whose single owner keeps its own count. It may exceed the limit.
+  /// Sets the usage of a share whose single owner keeps its own count. The usage may exceed the
+  /// limit.
   public void setUsed(Share share, long bytes) {
     requireNonNegative(bytes);
     Account account = account(share);

@@ -24,8 +24,8 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
   /// AOT cache. A heap of this size holds about 100 million keys.
   private static final long HEAP_MIB_MAX = 31 << 10;
 
-  /// G1's region size (`-XX:G1HeapRegionSize`). The default grows with the heap, which can leave
-  /// the young generation with only six regions.
+  /// G1's region size (`-XX:G1HeapRegionSize`). It is fixed because the default grows with the
+  /// heap, and large regions can leave the young generation with only six regions.
   public static final long REGION_BYTES = MIB;
 
   /// The heap memory used by a Raft entry whose payload is only in the WAL.
@@ -78,8 +78,8 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
     return Math.clamp(limitBytes / 8, 64 * MIB, 1024 * MIB);
   }
 
-  /// Returns the size of the process when the heap, the socket buffers and RocksDB are full.
-  /// Because of their minimum sizes, it exceeds any limit below 342 MiB.
+  /// Returns the size of the process when the heap, the socket buffers and RocksDB are full. These
+  /// parts have minimum sizes, so the result exceeds the memory limit if that is below 342 MiB.
   public long peakProcessBytes() {
     return heapBytes + directBytes + rocksDbBytes() + JVM_MIB * MIB;
   }
@@ -101,8 +101,9 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
     return Math.min(heapBytes / 6, LOG_TAIL_MAX);
   }
 
-  /// Returns the most entries that a leader keeps in its WAL for a member that receives a snapshot.
-  /// Their metadata uses the quarter of the heap that is left for the garbage collector.
+  /// Returns the maximum number of entries that a leader retains in its WAL for a member that is
+  /// receiving a snapshot. The entries' metadata has no share of its own, and uses the quarter of
+  /// the heap that is left for the garbage collector.
   public long retainedEntriesMax() {
     return heapBytes / 16 / HELD_ENTRY_BYTES;
   }
@@ -112,10 +113,10 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
     return inTransitBytes();
   }
 
-  /// Returns the memory limit for requests whose calls are still open. No heap is set aside for it,
-  /// because under ordinary load the same bytes already count as incoming requests or recent Raft
-  /// entries. Only long-lived calls need extra memory, which comes from the quarter of the heap
-  /// that is left for the garbage collector.
+  /// Returns the memory limit for requests whose calls are still open. No part of the heap is set
+  /// aside for these requests, because under ordinary load the same bytes already count as incoming
+  /// requests or recent Raft entries. Only long-lived calls need extra memory, which comes from the
+  /// quarter of the heap that is left for the garbage collector.
   public long openRequestBytes() {
     return inTransitBytes() * 3 / 2;
   }
@@ -145,9 +146,9 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
     return whole < REGION_BYTES / 2 ? length : Math.ceilDiv(whole, REGION_BYTES) * REGION_BYTES;
   }
 
-  /// Returns the budget that requests, responses and watches each get. Their data must fit both the
-  /// heap and the socket buffers. Each gets at most a quarter of the buffers, and the last quarter
-  /// is for peer traffic.
+  /// Returns the size of each of the three budgets for requests, responses and watches. Their data
+  /// must fit both the heap and the socket buffers. Each budget is at most a quarter of the socket
+  /// buffers, which leaves the last quarter for peer traffic.
   private long inTransitBytes() {
     return Math.min(heapBytes / 16, directBytes / 4);
   }

@@ -9,7 +9,8 @@ import java.util.TreeSet;
 
 /// Sums the sizes of items by [Holder], and finds the largest holder in amortized logarithmic time. Not thread-safe.
 ///
-/// Only a full pool asks for the largest holder, so the holders are kept sorted only for a while after each such query.
+/// The largest holder is needed only when a pool is full. To keep updates cheap at other times, the
+/// holders stay sorted only for a limited number of changes after each such query.
 ///
 /// @param <T> an item, such as a stream or a response
 public final class UsageByHolder<T> {

@@ -16,10 +16,12 @@ import org.jspecify.annotations.Nullable;
 /// @param <T> a request or a response
 public final class WaitingPool<T extends WaitingPool.Entry> {
   /// @param capacity the size of the pool. A larger entry is granted when the pool is empty.
-  /// @param softCapacity the part of the pool that a holder with more than `share` can use
+  /// @param softCapacity the total usage above which a holder with more than `share` bytes must
+  ///     wait
   /// @param share a holder with at most this many bytes is not evicted for being the largest
   /// @param congestedNanos the wait after which the newest entries are served first
-  /// @param starvedNanos the wait after which an entry can evict grants that are at least as old
+  /// @param starvedNanos the wait after which an entry can evict granted entries, if they have held
+  ///     their memory at least as long
   /// @param timeoutNanos the wait after which an entry is rejected
   public record Limits(
       long capacity,
@@ -114,7 +116,8 @@ public final class WaitingPool<T extends WaitingPool.Entry> {
     return newEntriesByAge.remove(entry);
   }
 
-  /// Grants and returns the entry whose turn it is, or returns null if it does not fit.
+  /// Grants memory to the next waiting entry and returns it. Returns null if that entry does not
+  /// fit.
   public @Nullable T grantNext() {
     if (!hasWaiting()) {
       return null;
@@ -216,8 +219,8 @@ public final class WaitingPool<T extends WaitingPool.Entry> {
   /// Picks the next new entry: FIFO normally, and LIFO under congestion.
   ///
   /// Under congestion, many older entries probably belong to stalled clients, and an entry queued
-  /// behind them would time out. Stalled clients may also fill the round-robin order, so every
-  /// second pick ignores that order and takes the newest entry overall.
+  /// behind them would time out. With many stalled clients, round-robin also takes too long to
+  /// reach a healthy one. Every second pick therefore takes the newest entry of any holder.
   private @Nullable T nextNewEntry() {
     SequencedSet<T> entries = nextHolderQueue(newEntries);
     if (entries == null) {

@@ -13,7 +13,7 @@
 ///
 /// | Pool | Owner | Size | When it is full |
 /// |---|---|---|---|
-/// | Connections | `ConnectionLimit` | Client memory: what the key index leaves free | Closes one of the largest holder, or the new one |
+/// | Connections | `ConnectionLimit` | Client memory: what the key index leaves free | Closes a connection of the largest holder, or the new one |
 /// | Streams; waiting calls | `StreamBudget` | 1/4 to 1/2 of client memory each | `FairPool` |
 /// | Anonymous streams | `StreamBudget` | 1/32 of client memory | `FairPool` |
 /// | Large incoming requests | `InboundBudget` | 1/2 of `REQUESTS` | `WaitingPool` |

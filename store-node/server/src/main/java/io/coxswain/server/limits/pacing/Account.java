@@ -11,11 +11,12 @@ final class Account {
   /// An account is active for this long after its last work. That covers a client that renews a Kubernetes Lease every 10 s.
   private static final long ACTIVE_NANOS = 15_000_000_000L;
 
-  /// How long an account stays classified as a heavy CPU user after it was last marked or
+  /// How long an account still counts as heavy after it was last found to be heavy or was
   /// throttled.
   private static final long HEAVY_NANOS = 2_000_000_000L;
 
-  /// The largest deficit of a token bucket. It bounds how long one long task delays later work.
+  /// The most CPU time that an account can owe, which is how far below zero its token bucket can
+  /// go. It bounds how long one long task delays later work.
   private static final long DEBT_NANOS_MAX = 100_000_000;
 
   private static final class Bucket {
@@ -99,8 +100,8 @@ final class Account {
   }
 
   /// Whether the account is throttled and has no tokens left for this work. If so, also marks the
-  /// account as active and heavy, because throttling lowers the measured load of a user who is
-  /// still flooding the member.
+  /// account as active and heavy. Throttling lowers the measured load, so a user who is still
+  /// flooding the member would otherwise stop counting as heavy.
   boolean mustWait(Work work) {
     boolean waits = paced && bucket(work).balanceNanos < 0;
     if (waits) {

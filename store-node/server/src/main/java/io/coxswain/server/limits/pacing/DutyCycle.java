@@ -1,8 +1,8 @@
 package io.coxswain.server.limits.pacing;
 
-/// The fraction of one CPU that a paced user may spend on each kind of work. It falls quickly while
-/// the member's scheduling delay is above the target, and otherwise rises until it limits nothing.
-/// Not thread-safe.
+/// The fraction of one CPU that a paced user may spend on each kind of work. The fraction falls
+/// quickly while the member's scheduling delay is above the target. Otherwise it rises slowly,
+/// until it is too high to limit any user. Not thread-safe.
 final class DutyCycle {
   /// The smallest duty cycle. It is above zero because the scheduling delay may have another cause,
   /// such as a busy host.
@@ -14,12 +14,12 @@ final class DutyCycle {
   /// of its more than ten thread handoffs.
   private static final double TARGET_NANOS = 300_000;
 
-  /// The largest assumed timer resolution. The smallest delay in a round, up to this limit, counts
-  /// as timer error and is subtracted from the mean delay.
+  /// The upper limit on the timer error. The smallest delay in a round, up to this limit, is
+  /// assumed to come from the timer's resolution, and is subtracted from the mean delay.
   private static final long RESOLUTION_NANOS_MAX = 1_000_000;
 
-  /// The growth factor per round, which doubles the duty cycle in about 35 rounds. Growth continues
-  /// until a round misses the delay target, so it must be slow to keep such rounds rare.
+  /// The growth factor per round, which doubles the duty cycle in about 35 rounds. The duty cycle
+  /// grows until a round misses the delay target, so slow growth keeps such rounds rare.
   private static final double GROWTH = 1.02;
 
   private static final double STRONGEST_CUT = 0.25;
@@ -43,8 +43,9 @@ final class DutyCycle {
   /// Ends a round and adjusts the duty cycle to its mean scheduling delay. The round must have at
   /// least one sample.
   ///
-  /// @param usedCpuShare the largest CPU fraction that a paced user consumed. A reduction starts from this
-  ///     value, because removing unused allowance has no effect.
+  /// @param usedCpuShare the largest CPU fraction that a paced user consumed. If the duty cycle is
+  ///     higher, a reduction starts from this value instead, because cutting an unused allowance
+  ///     would have no effect.
   void adaptToDelay(double usedCpuShare) {
     double delay = (double) delaySumNanos / samples - resolutionNanos;
     double next =

@@ -15,12 +15,12 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Limits the CPU time of heavy users to the [DutyCycle] while a quiet tenant, meaning one that is
-/// not heavy itself, is active. Thread-safe.
+/// Limits the CPU time of heavy users to the [DutyCycle] while a quiet tenant is active. A tenant
+/// is quiet if it is not a heavy user itself. Thread-safe.
 ///
 /// The users of an enforced tenant share an account. Every other user has its own, and all
-/// anonymous clients share one. Only tenants are protected, so the operator's polling never causes
-/// pacing.
+/// anonymous clients share one. Pacing starts only to protect a tenant, so a light client outside
+/// any tenant, such as the operator, never causes it.
 public final class Pacer implements Pacing {
   private static final long SAMPLE_NANOS = 5_000_000;
   private static final long ROUND_NANOS = 100_000_000;
@@ -52,8 +52,8 @@ public final class Pacer implements Pacing {
   private long tickNanos;
   private long roundStartNanos;
 
-  /// @param meters counts applied writes, which reveal tenants that are active through other
-  ///     members
+  /// @param meters counts applied writes, which show that a tenant is active even if it is
+  ///     connected to another member
   public Pacer(Clock clock, Supplier<Tenants> tenants, TenantMeters meters) {
     this.clock = clock;
     this.currentTenants = tenants;
@@ -176,8 +176,8 @@ public final class Pacer implements Pacing {
   }
 
   /// Returns the lowest CPU allowance for a throttled user, per unit of weight. It equals what the
-  /// unthrottled tenant `quiet` uses for this kind of work, or that tenant's total load if it is
-  /// busy too.
+  /// unthrottled tenant `quiet` uses for this kind of work. If that tenant's load is above
+  /// [#HEAVY_LOAD] too, it equals the tenant's load for all kinds of work.
   private static double minAllowancePerWeight(Account quiet, Work work) {
     return quiet.cpuLoad() > HEAVY_LOAD ? quiet.loadPerWeight() : quiet.cpuSharePerWeight(work);
   }

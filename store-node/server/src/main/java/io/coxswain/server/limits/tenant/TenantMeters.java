@@ -12,8 +12,8 @@ import java.util.function.ObjLongConsumer;
 public final class TenantMeters {
   private final Map<Series, Long> exceeded = new ConcurrentHashMap<>();
 
-  /// The number of open watchers per user. It is not kept per tenant, so that a new tenant is
-  /// charged for watchers that are already open.
+  /// The number of open watchers per user. Counting per user instead of per tenant lets a newly
+  /// created tenant be charged for the watchers that its users already have open.
   private final Map<String, Long> watchers = new ConcurrentHashMap<>();
 
   private final Map<String, Long> writes = new ConcurrentHashMap<>();

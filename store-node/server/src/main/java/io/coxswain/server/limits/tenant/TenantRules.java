@@ -91,8 +91,8 @@ public final class TenantRules {
     return !user.isEmpty() && Utf8.encodedLength(user) <= USER_BYTES_MAX;
   }
 
-  /// Returns why a valid tenant cannot be added or updated, or empty if it can. This determines the
-  /// result of a Raft entry, so changing it requires a new feature level.
+  /// Returns why a valid tenant cannot be added or updated, or empty if it can. This method
+  /// determines the result of a Raft entry, so changing its rules requires a new feature level.
   public static Optional<String> findConflict(Collection<Tenant> existing, Tenant tenant) {
     List<Tenant> others =
         existing.stream().filter(other -> !other.getName().equals(tenant.getName())).toList();

@@ -87,9 +87,9 @@ public final class Tenants {
 
   /// Returns the tenant whose weight is used to schedule a request.
   ///
-  /// The tenant with the longest prefix of the key is chosen only if that tenant has no users.
-  /// Otherwise the caller's own tenant is chosen, so that a caller cannot take another user's share
-  /// by accessing that user's keys.
+  /// That is the tenant with the longest prefix of the key, if that tenant has no users. Otherwise
+  /// it is the caller's own tenant, so that a caller cannot take another user's share by accessing
+  /// that user's keys.
   ///
   /// @param user empty without authentication
   /// @param firstKey empty if the request has no key

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class TrafficSample {
   static final int ROWS_WITH_PREFIX_MAX = 1500;
 
-  /// Beyond this many rows, new clients are counted in one catch-all row per method. The value
-  /// leaves space for those rows.
+  /// Beyond this many rows, new clients are counted in one catch-all row per method. The limit is
+  /// set low enough to leave space for those catch-all rows.
   static final int ROWS_WITH_CLIENT_MAX = 1900;
 
   private final Prefixes prefixes;

@@ -42,8 +42,8 @@ public final class AuthInterceptor implements ServerInterceptor {
           loops,
           call,
           () -> {
-            if (required
-                != MethodAccess.BY_REQUEST) { // A BY_REQUEST method reports auth errors itself.
+            // A BY_REQUEST method reports auth errors itself.
+            if (required != MethodAccess.BY_REQUEST) {
               authorizeMethod(identity, required);
             }
             return identity.startCall(call, headers, next);

@@ -92,8 +92,8 @@ public final class CallGate implements ServerInterceptor {
     if (!"true".equals(headers.get(REQUIRE_LEADER))) {
       return next.startCall(call, headers);
     }
-    // Accept streams without a leader, because elections are short and a Go client never reopens a
-    // rejected watch. The stream is closed later if no leader is elected.
+    // Accept a stream even while there is no leader, because elections are short and a Go client
+    // never reopens a rejected watch. The stream is closed later if no leader is elected.
     if (!leaderRequired.hasLeader() && unary) {
       return rejectCall(call, leaderRequired.noLeaderStatus());
     }
@@ -107,7 +107,7 @@ public final class CallGate implements ServerInterceptor {
     return new ServerCall.Listener<>() {};
   }
 
-  /// Returns empty if the header is not valid UTF-8.
+  /// Returns the client's API version, or empty if the header is not valid UTF-8.
   private static Optional<String> clientApiVersionOf(Metadata headers) {
     byte @Nullable [] raw = headers.get(CLIENT_API_VERSION);
     if (raw == null) {

@@ -81,6 +81,8 @@ public record CallerIdentity(@Nullable String token, @Nullable String commonName
         : Contexts.interceptCall(Context.current().withValue(CURRENT, this), call, headers, next);
   }
 
+  /// Reads the credentials of a call from its headers and its connection.
+  ///
   /// @param byCertificate whether client certificates authenticate users
   static CallerIdentity of(Metadata headers, Attributes connection, boolean byCertificate) {
     CallerIdentity propagated = PROPAGATED.get();
@@ -118,8 +120,8 @@ public record CallerIdentity(@Nullable String token, @Nullable String commonName
     return all == null ? null : all.iterator().next();
   }
 
-  /// Returns null without a client certificate. As in etcd, a certificate without a common name
-  /// still counts as credentials, with an empty name.
+  /// Returns the common name of the client certificate, or null if there is no certificate. As in
+  /// etcd, a certificate without a common name still counts as credentials, with an empty name.
   private static @Nullable String commonNameOf(SSLSession session) {
     if (session.getValue(COMMON_NAME_KEY) instanceof String known) {
       return known;

@@ -36,8 +36,8 @@ public final class CatchUpInterceptor implements ServerInterceptor {
   }
 
   /// Starts the call if this member has joined the cluster, and otherwise rejects every method
-  /// except `Status`. This check is needed because the wait for catch-up can time out. A new member
-  /// may then lack the cluster's keys, and not know that authentication is enabled.
+  /// except `Status`. The wait for catch-up can time out, so a call can get here while a new member
+  /// still lacks the cluster's keys and does not know that authentication is enabled.
   private <Q, R> ServerCall.Listener<Q> startIfJoined(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     if (facts.hasJoined() || call.getMethodDescriptor().getFullMethodName().equals(STATUS)) {

@@ -54,8 +54,9 @@ public final class Logins {
   private CompletableFuture<String> logIn(
       PasswordCall call, AuthenticateRequest request, Proposals proposals, int retriesLeft) {
     CompletableFuture<Void> readable = RequestFailed.catchRejection(reads::awaitReadIndex);
-    // Continue in the background: one ReadIndex round can release a thousand logins, and it
-    // completes on a lane that serves all clients.
+    // If the read has to wait, continue as background work on the caller's event loop. One
+    // ReadIndex round can release a thousand logins, and it completes on a lane that serves all
+    // clients.
     Executor steps =
         readable.isDone() ? Runnable::run : loops.backgroundExecutor(call.origin().connection());
     return readable

@@ -29,8 +29,8 @@ public final class RequireLeaderStreams {
     this.facts = facts;
   }
 
-  /// Returns whether this member knows a leader. Call it regularly, because it also records for
-  /// [#noLeaderStatus] that the member has had one.
+  /// Returns whether this member knows a leader. Call it regularly, because it also records that
+  /// this member has seen a leader, which [#noLeaderStatus] needs to know.
   public boolean hasLeader() {
     boolean has = facts.leaderId() != 0;
     if (has && !hadLeader) {
@@ -41,9 +41,9 @@ public final class RequireLeaderStreams {
 
   /// Returns the error for a call that requires a leader when there is none.
   ///
-  /// Until this member has seen a leader, the error is a plain `UNAVAILABLE`, because "no leader"
-  /// would end the client's watches. Clients also retry on a starting etcd, which opens its client
-  /// port only after it has seen a leader.
+  /// Until this member has seen a leader, the error is a plain `UNAVAILABLE`, which clients retry,
+  /// whereas "no leader" would end their watches. A starting etcd makes clients retry too, because
+  /// it opens its client port only after it has seen a leader.
   Status noLeaderStatus() {
     return hadLeader
         ? WireError.NO_LEADER.status()

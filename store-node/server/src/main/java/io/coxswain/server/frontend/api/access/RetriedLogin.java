@@ -8,9 +8,9 @@ import io.grpc.Status;
 
 /// Rewords the temporary failures of a login, so that they do not end the client's watch.
 ///
-/// etcd's Go client logs in whenever it reopens a watch stream. It turns each of etcd's error texts
-/// into an error without a gRPC code, and then gives up the watch. With any other text, it retries
-/// an `UNAVAILABLE`, also on its other endpoints.
+/// etcd's Go client logs in whenever it reopens a watch stream. If the login fails with one of
+/// etcd's error texts, the client discards the gRPC code and abandons the watch. If it fails with
+/// `UNAVAILABLE` and any other text, the client retries, also on its other endpoints.
 final class RetriedLogin<Q, R> extends SimpleForwardingServerCall<Q, R> {
   RetriedLogin(ServerCall<Q, R> call) {
     super(call);

@@ -50,8 +50,9 @@ record Attempt(
     return deadlineSlot != 0;
   }
 
-  /// Returns a lookup key that matches any login on this connection. It links a rejected stream to
-  /// the login that the Go client sends before reopening the stream.
+  /// Returns the key of a login on this attempt's connection, whatever its credentials. The Go
+  /// client logs in before it reopens a rejected stream, and this key links the login to that
+  /// stream.
   Attempt toLoginKey() {
     return new Attempt(client, CallKind.LOGIN, requiresLeader, source, 0, 0);
   }

@@ -25,7 +25,7 @@ enum CallKind {
   WRITE,
   /// A write that cannot be withdrawn, so it can be rejected only before its handler starts.
   UNCLAIMED_WRITE,
-  /// Lock, Campaign and Observe, which wait for other clients.
+  /// A call that waits for other clients: Lock, Campaign or Observe.
   WAITING,
   TIME_TO_LIVE,
   KEEP_ALIVE,

@@ -19,8 +19,9 @@ abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
   private @Nullable Q request;
   private boolean halfClosed;
 
-  /// The number of messages that the handler has requested, minus those requested from the
-  /// transport. It starts at -1 for a deferred call, whose first message is read ahead.
+  /// The number of messages that the handler has requested and that have not been requested from
+  /// the transport yet. It starts at -1 for a deferred call, whose first message is requested in
+  /// advance.
   private int demand;
 
   private boolean replaying;

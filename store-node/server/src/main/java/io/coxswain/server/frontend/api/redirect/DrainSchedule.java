@@ -6,9 +6,10 @@ import java.time.Duration;
 
 /// Decides when a sick member closes its client connections. Thread-safe.
 ///
-/// A member cannot see the endpoints of its Kubernetes Service, so it waits until it has probably
-/// been removed from them. It then closes the connections repeatedly, at growing intervals, because
-/// a client that reconnects too early reaches this member again.
+/// Clients should reconnect only after the Kubernetes Service has stopped routing to this member.
+/// The member cannot observe that, so it waits until it has probably happened. It then closes the
+/// connections repeatedly, at growing intervals, because a client that reconnects too early reaches
+/// this member again.
 final class DrainSchedule {
   /// The delay before the first drain. It covers two readiness probes 2 s apart, plus 1 s for
   /// kube-proxy.

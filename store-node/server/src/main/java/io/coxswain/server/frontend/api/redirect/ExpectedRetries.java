@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Recognizes the retry of a client that retries once after a rejection. Rejecting that retry would fail the request. Thread-safe.
+/// Recognizes the retry of a rejected call, for clients that retry only once. That retry must be
+/// served, because a second rejection would fail the application's request. Thread-safe.
 final class ExpectedRetries {
   private static final Duration JAVA_RETRY = Duration.ofMillis(250);
   private static final Duration PATRONI_RETRY = Duration.ofSeconds(2);
@@ -12,8 +13,8 @@ final class ExpectedRetries {
 
   private final RejectedAttempts expected = new RejectedAttempts();
 
-  /// For each connection, one rejected attempt whose retry has not arrived here. If the retry is
-  /// overdue, it went to another member, so the client has other endpoints.
+  /// For each connection, one rejected attempt whose retry has not arrived here. If that retry is
+  /// overdue, it must have gone to another member, which shows that the client has other endpoints.
   private final Map<String, Sample> samples = new HashMap<>();
 
   private record Sample(Attempt attempt, long dueNanos) {

@@ -13,8 +13,8 @@ final class RedirectPolicy {
   /// more than a request timeout, and keeps `KeepAliveOnce` from retrying in a tight loop.
   static final Duration DELAY = Duration.ofMillis(70);
 
-  /// The longest delay before a retried read is rejected. The delay grows so that the client's
-  /// attempts outlast a quorum loss of several minutes.
+  /// The longest delay before a retried read is rejected. The delay grows with the retries, so that
+  /// the client's attempts outlast a quorum loss of several minutes.
   private static final Duration READ_DELAY_MAX = Duration.ofSeconds(2);
 
   /// A client that has retried a call for this long is assumed to have no healthy endpoint.
@@ -24,15 +24,16 @@ final class RedirectPolicy {
   /// timeout lets a client that connects through a Kubernetes Service get a new connection.
   private static final Duration REDIRECT_TIMEOUT_WITH_LEADER = Duration.ofSeconds(10);
 
-  /// The number of other sick members that a Go client may try before it retries on this one.
+  /// The number of other sick members that a Go client may try before it retries on this member.
+  /// Each of them delays the retry, so a rejection is remembered for that many delays.
   private static final int OTHER_MEMBERS = 5;
 
   private static final Duration GO_RETRY = Duration.ofSeconds(1);
   private static final Duration STREAM_RETRY = Duration.ofSeconds(3);
   private static final Duration LOGIN_AFTER_WATCH = Duration.ofSeconds(30);
 
-  /// How long a stream is served after its client has retried on this member. The stream is then
-  /// closed again, because other members may have recovered.
+  /// How long a stream is served after its client has retried on this member. After that the stream
+  /// is closed, because other members may have recovered.
   private static final Duration READMITTED_WATCH = Duration.ofSeconds(5);
 
   /// How long a running call that may still succeed can wait before it is redirected.
@@ -72,9 +73,9 @@ final class RedirectPolicy {
   /// Whether a rejection can lead this client to a member that serves the call.
   boolean canRedirect(ClientKind client, CallKind kind, boolean requiresLeader, long nowNanos) {
     boolean quorumDown = facts.health().getQuorumRefuses();
-    // If a quorum of members refuses connections, let a call that requires a leader fail with "no
-    // leader". Still redirect watches and logins, because that error ends a Go client's watch
-    // permanently, and the cause may only be a firewall.
+    // If a quorum of members refuses connections, the cluster probably has no leader, so let a call
+    // that requires one fail with "no leader". Still redirect watches and logins. That error ends a
+    // Go client's watch permanently, and the refusals may come only from a firewall.
     if (quorumDown && requiresLeader && kind != CallKind.LOGIN && kind != CallKind.WATCH) {
       return false;
     }
@@ -100,8 +101,9 @@ final class RedirectPolicy {
         && singleRetries.tryConsumeExpectedRetry(attempt, nowNanos)) {
       return new Verdict.Serve(true);
     }
-    // Serve calls that can be forwarded to the leader, such as lease renewals. Patroni is the
-    // exception: of its regular requests, only a rejected renewal makes it switch endpoints.
+    // Serve calls that can be forwarded to the leader, such as lease renewals. Reject them for
+    // Patroni anyway, because a rejected renewal is the only one of its regular requests that makes
+    // it switch endpoints.
     if (canForwardToLeader(attempt.kind()) && attempt.client() != ClientKind.PATRONI) {
       return new Verdict.Serve(false);
     }
@@ -130,7 +132,8 @@ final class RedirectPolicy {
     boolean redirectTimedOut =
         age.compareTo(leaderWorks ? REDIRECT_TIMEOUT_WITH_LEADER : REDIRECT_TIMEOUT) >= 0;
     // Lengthen the delay only if the request has a deadline or the quorum is down. Without a
-    // deadline, repeated polling looks the same as retries of one request.
+    // deadline, a client that polls with equal requests cannot be told from one that retries a
+    // single request.
     boolean mayBackOff = attempt.hasDeadline() || facts.health().getQuorumRefuses();
     Duration delay =
         redirectTimedOut && mayBackOff && kind == CallKind.READ && !leaderWorks
@@ -141,8 +144,9 @@ final class RedirectPolicy {
 
     boolean noLeader = redirectTimedOut && attempt.requiresLeader() && facts.leaderId() == 0;
     if (kind == CallKind.LOGIN) {
-      // If this connection had a watch rejected, report "no leader" on the login. The watch cannot
-      // report it, because a Go client reopens a watch only after a successful login.
+      // If a watch on this connection was rejected, fail the login with "no leader". The watch
+      // itself can never get that error, because a Go client reopens a watch only after a
+      // successful login.
       return noLeader && retries.timeSinceFirstRejection(attempt.toLoginKey(), nowNanos).isPresent()
           ? new Verdict.NoLeader()
           : new Verdict.Reject(delay);

@@ -199,8 +199,9 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
   }
 
   /// Sends a watch stream's final progress notifications and then closes it. A jetcd stream is
-  /// closed only if all its watchers are synced: jetcd resumes at the revision at which a watcher
-  /// was created, so it would skip the events of one that is catching up.
+  /// closed only if none of its watchers is still catching up. jetcd resumes a watch at the store's
+  /// revision at the time of the watcher's creation, so it would skip the older events that such a
+  /// watcher has not received yet.
   private void finishWatchStream(WatchStream open) {
     boolean onlyIfSynced = call.client() == ClientKind.JAVA;
     finishing = true;
@@ -277,9 +278,10 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
 
   /// Whether to reject the call by refusing its stream instead of sending a status.
   ///
-  /// After a status, a Go client with a password logs in again before it reopens a stream. With two
-  /// endpoints, every login would go to the healthy member and every stream to the sick one. gRPC
-  /// retries a refused stream itself, without a login.
+  /// After an error status, a Go client with a password logs in again before it reopens a stream.
+  /// It alternates between endpoints, so with two of them every login would go to the healthy
+  /// member and every stream to the sick one. A refused stream is retried by gRPC itself, without a
+  /// login.
   private boolean shouldRefuseStream() {
     return switch (call.client()) {
       case GO -> logsInToReopen;

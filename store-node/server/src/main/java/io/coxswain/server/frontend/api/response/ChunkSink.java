@@ -26,8 +26,8 @@ public interface ChunkSink {
   /// Sends a chunk of a message, after everything that gRPC has written. Call it only on the
   /// client's event loop.
   ///
-  /// @param sent notified when the write completes; the client has then read all but one
-  ///     flow-control window
+  /// @param sent notified when the write completes; at most one flow-control window of data is then
+  ///     still unread by the client
   void send(ByteString chunk, ChunkWriteListener sent);
 
   /// Whether the sink forwards bytes unchanged. If not, it accepts only the chunks of a
@@ -36,8 +36,9 @@ public interface ChunkSink {
     return true;
   }
 
-  /// Returns the maximum size of one write. Small writes make a slow client distinguishable from a
-  /// stalled one. A chunk may be split at any byte to meet this limit.
+  /// Returns the maximum size of one write. Progress is visible only when a write completes, so
+  /// small writes are needed to tell a slow client from a stalled one. A chunk may be split at any
+  /// byte to meet this limit.
   default int maxWriteBytes() {
     return 64 << 10;
   }

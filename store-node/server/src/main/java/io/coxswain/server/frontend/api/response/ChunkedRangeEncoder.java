@@ -28,8 +28,8 @@ final class ChunkedRangeEncoder implements ChunkedCall.ChunkedMessage {
   /// The target size of a chunk. Its last key-value pair may exceed it.
   static final int CHUNK_BYTES = 256 << 10;
 
-  /// The space for gRPC's length prefix, the header's tag and length, and the fields `more` and
-  /// `count`.
+  /// The bytes needed for gRPC's length prefix, the header's tag and length, and the fields `more`
+  /// and `count`.
   private static final int FRAMING_BYTES_MAX = 32;
 
   private static final Logger LOG = LoggerFactory.getLogger(ChunkedRangeEncoder.class);
@@ -146,8 +146,7 @@ final class ChunkedRangeEncoder implements ChunkedCall.ChunkedMessage {
         before
             .reserveNextChunk(lastBytes) // The next chunk will be about the same size.
             .thenAccept(next -> {
-              next.suspendStallTimeout(); // Waiting for the event loop does not count as a client
-              // stall.
+              next.suspendStallTimeout(); // Waiting for the event loop is not a client stall.
               loop.execute(() -> {
                 grant = next;
                 if (ended) {

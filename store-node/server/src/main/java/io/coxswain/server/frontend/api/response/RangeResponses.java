@@ -18,8 +18,8 @@ public final class RangeResponses {
   private static final ReadCost SMALL =
       new ReadCost(ResponseBudget.SMALL_BYTES_MAX, ReadCost.STEP_NANOS);
 
-  /// A range that costs more than this runs as background work, because one ReadIndex round can
-  /// release hundreds of ranges at once.
+  /// A range that costs more than this runs as background work, so that it does not block the event
+  /// loop. The limit is low because one ReadIndex round can release hundreds of ranges at once.
   private static final ReadCost QUICK = new ReadCost(SMALL.bytes() / 8, SMALL.nanos() / 8);
 
   private final KvReads kv;

@@ -17,17 +17,18 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// Bounds the memory that responses hold from when they are built until their clients have read
-/// them. Small and large responses each have a [WaitingPool] of half the share, so that neither
-/// waits for the other. While requests wait, responses whose clients have stopped reading are
-/// aborted sooner. Thread-safe and non-blocking.
+/// them. Small and large responses each have a [WaitingPool] with half of the response memory, so
+/// that neither kind waits for the other. While requests wait, responses whose clients have stopped
+/// reading are aborted sooner. Thread-safe and non-blocking.
 ///
-/// A holder with more than an eighth of a pool cannot use the pool's last quarter, so other holders
-/// rarely wait for it.
+/// A user or connection that holds more than an eighth of a pool cannot use the pool's last
+/// quarter, so it rarely makes other clients wait.
 public final class ResponseBudget {
   /// Responses up to this size are built without chunking.
   static final int SMALL_BYTES_MAX = 256 << 10;
 
-  /// Responses up to this size are not counted, because they use no more memory than their stream.
+  /// Responses up to this size are not counted, because they use no more memory than the open
+  /// stream itself.
   static final int TINY_BYTES_MAX = 4 << 10;
 
   /// A request that waits this long for memory is rejected with `TOO_MANY_REQUESTS`.
@@ -41,8 +42,8 @@ public final class ResponseBudget {
   /// nothing.
   private static final long STALL_NANOS_MAX_IF_FULL = Duration.ofSeconds(4).toNanos();
 
-  /// While other requests wait for memory, a client gets this long to read each [#SMALL_BYTES_MAX]
-  /// bytes of a large write.
+  /// How long a client may take to read each [#SMALL_BYTES_MAX] bytes of a large write, while other
+  /// requests wait for memory.
   private static final long NANOS_PER_STEP = Duration.ofSeconds(1).toNanos();
 
   /// A pool counts as congested once a request has waited this long.
@@ -180,8 +181,9 @@ public final class ResponseBudget {
       grantWaitingRequests();
     }
 
-    /// Selects slow responses to abort from the client that holds the most memory. This frees
-    /// memory for a waiting client that holds none, before its request times out.
+    /// Selects responses to abort when a client that holds no memory has waited too long for some.
+    /// They belong to the client that holds the most memory, and aborting them lets the waiting
+    /// request succeed before it times out.
     private List<Grant> revokeSlowGrants() {
       Grant starved = pool.findStarvedEntryOfHolderWithoutGrants();
       List<Grant> slow = new ArrayList<>();

@@ -28,8 +28,8 @@ final class TxnCost {
     this.max = new ReadCost(bytesMax, ReadCost.TXN_NANOS);
   }
 
-  /// Estimates the response size. Sums all branches if that total is small, and otherwise only the
-  /// branches that the current state selects.
+  /// Estimates the response size. If the sum over all branches is small, it is the estimate.
+  /// Otherwise only the branches that would run on the current state are counted.
   ///
   /// @param spentNanos the part of the time limit that authorization takes
   /// @throws KvReads.ReadCostExceeded if the transaction exceeds the memory or time limit
@@ -139,8 +139,9 @@ final class TxnCost {
       try {
         left = left.minus(kv.estimateCost(query, left));
       } catch (KvReads.RevisionCompacted | KvReads.RevisionInFuture _) {
-        // The revision cannot be read now, so its cost is unknown and counts as zero. When the
-        // entry is applied, the range is rejected unless the revision exists by then.
+        // The revision is compacted or in the future, so the cost of the range is unknown and
+        // counts as zero. When the entry is applied, the range is rejected unless the revision
+        // exists by then.
       }
     }
   }

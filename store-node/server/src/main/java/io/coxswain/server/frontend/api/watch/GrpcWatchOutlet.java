@@ -11,8 +11,8 @@ import io.grpc.stub.ServerCallStreamObserver;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Sends a watch stream's notices to a gRPC client. The hub sends from its own lane and
-/// [WatchRequestHandler] from the client's event loop, so a lock serializes the messages.
+/// Sends a watch stream's responses to a gRPC client. The `WatchHub` sends from the watch lane, and
+/// [WatchRequestHandler] sends from the client's event loop, so a lock serializes the messages.
 public final class GrpcWatchOutlet implements WatchOutlet {
   /// The watch ID of a response that belongs to no particular watcher.
   static final long NO_WATCH_ID = -1;

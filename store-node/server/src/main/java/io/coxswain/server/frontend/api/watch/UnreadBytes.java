@@ -13,11 +13,13 @@ import org.jspecify.annotations.Nullable;
 /// Tracks the bytes sent on one stream that its client has not read yet, and charges them to
 /// [Share#WATCHES]. Thread-safe.
 ///
-/// gRPC reports only when a stream has drained completely, so everything sent since then counts.
-/// gRPC gives each message its own buffers, so a small message costs a whole buffer unless
-/// [WatchCall] packs it with others. A large event is stored once for all streams. A stream pays
-/// only for the part in its socket's buffers, which is almost nothing while the client's
-/// flow-control window is closed.
+/// - gRPC reports only when a stream has drained completely, so everything sent since the last
+///   drain counts as unread.
+/// - gRPC gives each message its own buffers, so a small message costs a whole buffer unless
+///   [WatchCall] packs it with others.
+/// - A large event is stored once for all streams. Each stream is charged only for the part that is
+///   copied into its socket's buffers, which is almost nothing while the client's flow-control
+///   window is closed.
 public final class UnreadBytes {
   /// Once this many bytes are unread, the client is sent nothing until it has read them all.
   private static final long UNREAD_BYTES_MAX = 32 * 1024;
@@ -27,7 +29,7 @@ public final class UnreadBytes {
   /// The object overhead of a small message that waits to be combined with others into one write.
   private static final int PACKED_BYTES = 64;
 
-  /// The cost of a large event that waits for the client's flow-control window.
+  /// The memory charged for a large event that waits for the client's flow-control window.
   private static final long WAITING_BYTES = 1024;
 
   private final ServerCallStreamObserver<?> client;
@@ -107,8 +109,9 @@ public final class UnreadBytes {
     return wanted;
   }
 
-  /// Returns how long data has been unread. This method is called when memory is short, so it also
-  /// releases the memory reserved for socket buffers that the stream is not using.
+  /// Returns how long data has been unread. If the stream is blocked by flow control, this also
+  /// releases the memory that was reserved for its socket buffers. That is done here because the
+  /// method is called when memory is short.
   long oldestUnreadNanos() {
     if (call != null && call.isBlockedByFlowControl()) {
       memory.release(Share.WATCHES, socketBytes.getAndSet(0));

@@ -8,9 +8,9 @@ import io.coxswain.server.limits.memory.Holder;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// Serves a large page within the response budget, because many clients that request it without
-/// reading it could exhaust memory. The page is rendered once memory is granted, and the memory is
-/// released when the client has read it.
+/// Serves a large page within the response budget. Otherwise many clients that request the page and
+/// do not read it could exhaust memory. The page is rendered once memory is granted, and the memory
+/// is released when the client has read it.
 ///
 /// @param bytes the estimated memory for the page
 public record LargePageHandler(Permits permits, long bytes, Supplier<HttpReply> text)

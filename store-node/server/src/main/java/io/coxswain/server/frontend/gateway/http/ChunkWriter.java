@@ -41,7 +41,8 @@ final class ChunkWriter {
     String before = bytesLeft == chunkLength ? Long.toHexString(chunkLength) + CRLF : "";
     bytesLeft -= bytes.size();
     String after = bytesLeft == 0 ? CRLF : "";
-    // A write from the codec's own context skips the codec.
+    // Write from the HTTP codec's own context, which skips the codec, so that it does not frame
+    // these bytes as another chunk.
     return context
         .pipeline()
         .context(HttpServerCodec.class)

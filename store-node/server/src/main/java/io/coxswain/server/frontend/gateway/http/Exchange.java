@@ -19,8 +19,9 @@ import java.util.stream.IntStream;
 import javax.net.ssl.SSLSession;
 
 /// One HTTP request and its response, which is sent either whole or in chunks. Any thread may
-/// respond, and the writes run in order on the connection's event loop. A second response is
-/// dropped, because the client may have disconnected or been rejected meanwhile.
+/// respond, and the writes run in order on the connection's event loop. A response to an exchange
+/// that has already ended is dropped. That happens if the client has disconnected or was rejected
+/// meanwhile.
 public abstract class Exchange {
   private static final int SLICE_BYTES = 64 << 10;
 

@@ -101,8 +101,8 @@ public final class Http1 {
                 .setTrailersFactory(FEW_HEADERS)),
         undecoded.handlerAfterDecoder(),
         new HttpServerKeepAliveHandler(),
-        // One read may decode several pipelined requests; this holds them back until the one before
-        // is answered.
+        // One read may decode several pipelined requests. This handler holds each back until the
+        // previous one has its response.
         new FlowControlHandler(),
         new Http1Handler(
             router, new Http1RequestMemory(router.inboundBudget().connectionLimit(), connection)));

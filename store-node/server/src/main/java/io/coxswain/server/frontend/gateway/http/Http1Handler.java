@@ -121,8 +121,9 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
     if (!admitted) {
       refuse(context, head, HttpReply.tooManyRequests().withHeader("connection", "close"));
     } else if (announced > router.inboundBudget().bodyBytesMax()) {
-      // The body is too large. Close the connection if the client expects `100 Continue`: it may or
-      // may not send the body anyway, so the start of the next request is unknown.
+      // The body is too large. If the client expects `100 Continue`, also close the connection.
+      // Such a client may or may not send the body anyway, so it is unknown where its next request
+      // starts.
       refuse(
           context,
           head,
@@ -136,8 +137,8 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
     }
   }
 
-  /// Responds immediately and discards the rest of the request. A client that is disconnected while
-  /// it sends may never read the error.
+  /// Responds immediately, and discards the rest of the request as it arrives. Disconnecting would
+  /// be worse, because a client that is disconnected while it sends may never read the error.
   private void refuse(ChannelHandlerContext context, HttpRequest head, HttpReply reply) {
     discardRestOfRequest();
     startExchange(context, head, Unpooled.EMPTY_BUFFER).respond(reply);
@@ -151,7 +152,7 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
             : HttpReply.error(400, "400 Bad Request");
     HttpRequest unreadable =
         new DefaultHttpRequest(HttpVersion.HTTP_1_0, HttpMethod.GET, HttpCall.MALFORMED);
-    // Remove the keep-alive handler, which would close the connection without lingering.
+    // Remove the keep-alive handler, which would close the connection at once.
     context.pipeline().remove(HttpServerKeepAliveHandler.class);
     startExchange(context, unreadable, Unpooled.EMPTY_BUFFER)
         .respond(reply.withHeader("connection", "close"));

@@ -14,8 +14,8 @@ import io.netty.util.AsciiString;
 import org.jspecify.annotations.Nullable;
 
 /// Dispatches each HTTP/2 stream by its content type, to gRPC or to the HTTP handlers. Frames of
-/// gRPC streams and connection-level frames reach gRPC unchanged. So do all resets, because gRPC
-/// rate-limits them.
+/// gRPC streams and connection-level frames reach gRPC unchanged. Resets of any stream reach gRPC
+/// too, so that its rate limit on resets covers them.
 public final class JsonStreams extends Http2FrameListenerDecorator {
   private static final String GRPC = "application/grpc";
 

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 /// Serves one call of the JSON API over a WebSocket (RFC 6455), as etcd does. Each request and each
 /// response is one message.
 final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame> {
-  /// The size limit of a message. Larger messages would have to queue for memory, which
-  /// `UndecodedBytes` does not support.
+  /// The size limit of a message. A larger message would have to be paused until there is memory
+  /// for it, and `UndecodedBytes` cannot pause a client.
   private static final int MESSAGE_BYTES_MAX = Http1.HEAD_BYTES_MAX;
 
   /// A browser cannot set headers on a WebSocket, so it sends `Bearer` and its token as

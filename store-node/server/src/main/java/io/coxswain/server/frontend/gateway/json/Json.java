@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
 /// Converts between protobuf and the JSON of etcd's gateway: original field names, 64-bit numbers
 /// as strings, bytes as base64, zero values omitted and unknown fields ignored.
 public final class Json {
-  /// Strings need no length limit, because the body's size is checked before parsing.
+  /// Creates JSON parsers without a limit on string length. None is needed, because the body's size
+  /// is checked before parsing.
   private static final JsonFactory DOCUMENTS =
       JsonFactory.builder()
           .streamReadConstraints(

@@ -159,7 +159,8 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
     }
     sending = true;
     if (streaming) {
-      // Clients such as etcd3gw parse each HTTP chunk of a stream as one JSON document.
+      // Send the whole message as one HTTP chunk, because clients such as etcd3gw parse each chunk
+      // of a stream as one JSON document.
       exchange.joinNextWrites(text.countRemainingBytes());
     }
     exchange.sendChunks(
@@ -233,7 +234,8 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
         ((PrototypeMarshaller<Q>) method.getRequestMarshaller()).getMessagePrototype());
   }
 
-  /// The cast is safe because the request was parsed with this method's prototype.
+  /// Casts a parsed request to this method's request type. The cast is safe because the request was
+  /// parsed with this method's prototype.
   @SuppressWarnings("unchecked")
   private Q asRequest(Message request) {
     return (Q) request;

@@ -49,8 +49,9 @@ final class JsonChunks implements Iterator<ByteString> {
     remainingParts.add(new Part.Text(after));
   }
 
-  /// Returns the total size of the remaining chunks. It keeps only the next one in memory, so the
-  /// text of the others is printed twice, except for large values.
+  /// Returns the total size of the remaining chunks. It prints them to measure them and discards
+  /// the text, so they are printed again when they are sent. The size of a large value is computed
+  /// without printing it.
   long countRemainingBytes() {
     printIfEmpty();
     long count = printed.size();
@@ -92,7 +93,8 @@ final class JsonChunks implements Iterator<ByteString> {
     }
   }
 
-  /// Removes the first part and returns its text. What is too large to print at once is put back.
+  /// Removes the first part and returns its text. If the part is too large to print at once, its
+  /// unprinted remainder is put back into `parts`.
   private static String printFirst(ArrayDeque<Part> parts) {
     return switch (parts.remove()) {
       case Part.Text(String text) -> text;

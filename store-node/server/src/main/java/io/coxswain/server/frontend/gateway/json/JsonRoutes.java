@@ -100,8 +100,8 @@ public final class JsonRoutes implements Handler {
   }
 
   /// Returns handlers for Coxswain's own services and for `Range`, with the full method name as the
-  /// path, as in grpc-gateway. Unlike etcd's paths, these accept certificate authentication: the
-  /// operator has no password, and uses them when a member is at its connection limit.
+  /// path, as in grpc-gateway. Unlike etcd's paths, these accept certificate authentication. The
+  /// operator, which has no password, falls back to them when a member is at its connection limit.
   public Map<String, Handler> handlersByMethodName(List<ServerServiceDefinition> own) {
     return Stream.<MethodDescriptor<?, ?>>concat(
             own.stream().flatMap(service -> service.getServiceDescriptor().getMethods().stream()),

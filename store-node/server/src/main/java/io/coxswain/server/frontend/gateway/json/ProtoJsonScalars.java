@@ -70,8 +70,8 @@ final class ProtoJsonScalars {
     return json.getText();
   }
 
-  /// Decodes a base64 value, ignoring line breaks. Go ignores them too, but can mistake them for
-  /// missing padding.
+  /// Decodes a base64 value, ignoring line breaks. Go ignores them too, but counts them when it
+  /// checks for padding, and so can reject such a value.
   private ByteString readBytes(FieldDescriptor field) throws IOException {
     String text = readString(field);
     boolean hasLineBreaks = text.indexOf('\n') >= 0 || text.indexOf('\r') >= 0;

@@ -32,26 +32,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Limits the client connections on all ports to the memory that the key index leaves free. Open
-/// calls share that memory ([StreamBudget]). At the limit, a new connection either evicts one of
-/// the largest holder ([OpenConnections]) or is closed. When the key index grows, surplus
-/// connections are closed, and their clients reconnect or move to another member. Thread-safe.
+/// calls share that memory ([StreamBudget]). At the limit, a new connection either evicts a
+/// connection of the holder that has the most ([OpenConnections]), or is closed. When the key index
+/// grows, surplus connections are closed, and their clients reconnect or move to another member.
+/// Thread-safe.
 ///
 /// Beyond the limit, a few overflow connections may each make one HTTP/1.1 request. Otherwise the
-/// kubelet, whose probes use the same port, would restart a member for having many clients. The
-/// operator and administrators use them too. gRPC cannot: its clients send a request only after the
-/// server's HTTP/2 preface, and a client that is disconnected after the preface reconnects without
-/// backoff.
+/// kubelet's probes, which use the same port, would fail and restart a member only because it has
+/// many clients. The operator and administrators use overflow connections too. gRPC clients cannot:
+/// they send a request only after the server's HTTP/2 preface, and if they are disconnected after
+/// the preface they reconnect without backoff.
 public final class ConnectionLimit {
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimit.class);
 
-  /// An idle connection with a watch takes 9.4 KB of heap (and 3 KB in the kernel).
+  /// The memory charged for each connection. An idle connection with a watch takes 9.4 KB of heap
+  /// (and 3 KB in the kernel).
   static final long BYTES_EACH = 10 * 1024;
 
   /// Connections may use this fraction of the heap even when the key index is full.
   private static final int HEAP_DIVISOR = 32;
 
-  /// Limits the unsent data that the kernel buffers for a slow client. It counts as the member's
-  /// memory, and would otherwise reach megabytes per connection.
+  /// Limits the unsent data that the kernel buffers for a slow client. That data counts toward the
+  /// member's memory limit, and would otherwise reach megabytes per connection.
   private static final long UNSENT_BYTES_MAX = 128 * 1024;
 
   /// A connection is closed, which frees its memory, if its client accepts no pending data for this
@@ -159,8 +161,9 @@ public final class ConnectionLimit {
     return overflow.contains(connection);
   }
 
-  /// Returns false and logs a warning for an overflow connection. The caller must then close it
-  /// without sending anything, so that gRPC clients back off.
+  /// Whether the connection may use HTTP/2. For a connection that was accepted beyond the limit,
+  /// logs a warning and returns false. The caller must then close it without sending anything, so
+  /// that gRPC clients back off.
   public boolean tryAdmitHttp2(Channel connection) {
     if (isAcceptedOverLimit(connection)) {
       logRejectionOnce(connection);
@@ -184,8 +187,9 @@ public final class ConnectionLimit {
   }
 
   /// Closes a connection abruptly, like a network failure, so that the client reconnects. With a
-  /// normal close, gRPC waits for as long as the client keeps a stream open. Cancelling the streams
-  /// is no alternative, because the Go client treats that as permanent, even for watches.
+  /// normal close, gRPC would wait for as long as the client keeps a stream open. Cancelling the
+  /// streams would not work either, because the Go client does not retry a cancelled stream, even a
+  /// watch.
   private static void abort(Channel connection) {
     if (connection.isRegistered()) {
       connection.eventLoop().execute(() -> connection.unsafe().close(connection.voidPromise()));

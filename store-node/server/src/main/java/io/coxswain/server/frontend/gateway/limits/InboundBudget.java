@@ -19,7 +19,7 @@ import java.util.SequencedSet;
 /// Requests up to [#WINDOW_BYTES] need no admission. A larger one is paused at that size until
 /// there is memory for all of it in a [WaitingPool] of half the share. Clients that write large
 /// values are thus slowed down rather than rejected, and a client that never finishes its request
-/// cannot block others for long.
+/// is rejected before it blocks others for long.
 ///
 /// A call can keep its request for as long as it is open, so requests also count against
 /// [#openRequestPool()] until their calls end.
@@ -89,7 +89,8 @@ public final class InboundBudget {
     this.openRequests = new FairPool(memory.plan()::openRequestBytes);
     this.bodyBytesMax = bodyBytesMax;
     long half = memory.bytesMax(Share.REQUESTS) / 2;
-    // These limits let one client fill the whole pool, and always admit its requests in FIFO order.
+    // These limits turn off the per-client share and the LIFO order under congestion. One client
+    // can fill the whole pool, and its requests are always admitted in FIFO order.
     var limits =
         new Limits(half, Long.MAX_VALUE, 0, Long.MAX_VALUE, IDLE_NANOS_MAX, WAIT_NANOS_MAX);
     this.large = new WaitingPool<>(limits, clock::nanoTime);

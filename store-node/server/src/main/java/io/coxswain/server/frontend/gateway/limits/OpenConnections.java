@@ -14,7 +14,8 @@ import java.util.SequencedSet;
 /// @param <C> the connection type
 final class OpenConnections<C> {
   /// Limits evictions in order to bound connection churn. An evicted client reconnects immediately
-  /// and evicts another, whereas a rejected client backs off.
+  /// and evicts another client, so evictions could continue endlessly. A rejected client backs off
+  /// instead.
   static final int EVICTIONS_PER_TICK = 16;
 
   private final Map<C, Holder> holders = new HashMap<>();

@@ -23,15 +23,15 @@ import org.jspecify.annotations.Nullable;
 /// immediately retries rejected requests therefore cannot keep the event loop busy. Used only on
 /// the connection's event loop.
 ///
-/// A pause delays every stream, so a connection on which a user renews leases is paused only after
-/// one of its streams was rejected.
+/// A pause delays every stream of the connection, including lease renewals. So a connection that
+/// carries renewals is paused only after one of its streams was rejected.
 public final class PacedInput extends ChannelDuplexHandler {
-  /// Limits how often a pause in reading is extended, so that every connection makes progress
-  /// however busy the user's other connections are.
+  /// The most times that a pause in reading is extended. The limit lets every connection make
+  /// progress, however busy the user's other connections are.
   static final int RETRIES_MAX = 10;
 
   /// The read size for a throttled or bursting connection. Requests pile up during a pause, and a
-  /// full-sized read could hold a thousand.
+  /// full-sized read could deliver a thousand of them at once.
   private static final int SMALL_READ_BYTES = 2048;
 
   /// If one socket read opens this many streams, the next reads stay small even if the user is not

@@ -38,8 +38,8 @@ public final class StreamBudget {
     this.anonymousStreams = new FairPool(() -> clientBytes.getAsLong() / 32);
   }
 
-  /// Returns the capacity of the stream pool or the waiting-call pool, given the other one. Each is
-  /// guaranteed a quarter of `clientBytes`, and the two share another quarter.
+  /// Returns the capacity of the stream pool or the waiting-call pool, given the usage of the other
+  /// pool. Each is guaranteed a quarter of `clientBytes`, and the two share a third quarter.
   private static long poolCapacity(FairPool other, long clientBytes) {
     return Math.clamp(clientBytes * 3 / 4 - other.used(), clientBytes / 4, clientBytes / 2);
   }
@@ -52,8 +52,8 @@ public final class StreamBudget {
     return anonymousStreams;
   }
 
-  /// Returns the pool for blocked Lock and Election calls. It is separate so that they cannot use
-  /// up the memory for the `Unlock` that they wait for.
+  /// Returns the pool for blocked Lock and Election calls. It is separate so that these calls
+  /// cannot use up the memory that is needed for the `Unlock` call that they wait for.
   public FairPool waitingCallPool() {
     return waitingCalls;
   }
