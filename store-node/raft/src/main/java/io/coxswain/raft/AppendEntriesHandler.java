@@ -20,7 +20,8 @@ final class AppendEntriesHandler {
     }
     RaftLog log = core.log;
     if (append.prevIndex() < log.commit()) {
-      // A stale append. Committed entries match every leader's log.
+      // This append is stale. Acknowledge the commit index, because committed entries match every
+      // leader's log.
       acknowledge(append.from(), log.commit());
     } else if (log.isFull() && !append.entries().isEmpty()) {
       // The disk cannot keep up. The leader will probe and resend the entries.

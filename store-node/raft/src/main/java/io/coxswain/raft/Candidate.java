@@ -21,8 +21,8 @@ final class Candidate extends Candidacy {
   public void start() {
     for (Long voter : core.conf().voters()) {
       if (voter != core.id()) {
-        // Persist its own vote first, so that this member cannot vote again in this term after a
-        // crash.
+        // Persist the candidate's vote for itself first, so that it cannot vote again in this term
+        // after a crash.
         core.outbox.sendAfterPersist(voteRequestFor(voter));
       }
     }

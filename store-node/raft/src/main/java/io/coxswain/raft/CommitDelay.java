@@ -3,8 +3,8 @@ package io.coxswain.raft;
 /// Delays the announcement of a new commit index, so that the next append can carry it to the
 /// followers.
 ///
-/// It delays only while most commits are soon followed by a proposal. With sparse writes, a delay
-/// would slow down watchers and save no message.
+/// The announcement is delayed only while most commits are soon followed by a proposal. With sparse
+/// writes, a delay would slow down watchers and save no message.
 final class CommitDelay {
   /// The longest time that the leader delays sending a new commit index. The value keeps the delay
   /// below 2 ms even if the timer fires slightly late.
@@ -17,8 +17,8 @@ final class CommitDelay {
   /// within [#WAIT_NANOS], and falls when the proposal comes later.
   private int score;
 
-  /// The deadline for the next proposal to raise `score`. It is [#WAIT_NANOS] after the first
-  /// commit that followed the previous proposal.
+  /// The time by which the next proposal must arrive to raise `score`. It is [#WAIT_NANOS] after
+  /// the first commit since the previous proposal.
   private long proposalExpectedNanos = Deadline.NEVER;
 
   private long deadlineNanos = Deadline.NEVER;

@@ -43,8 +43,8 @@ public record ConfState(long index, List<Long> voters, List<Long> learners) {
   /// change, such as adding an existing member, or removing an unknown member or the last voter.
   public ConfState withChange(ConfChange change, long index) {
     // A log begins with the entries that add the initial members. A member that starts empty and
-    // misses those entries does not know the membership. Applying a later change could make it the
-    // only voter.
+    // has not applied those entries does not know the membership. It must ignore later changes,
+    // because applying one to an empty membership could make it the only voter.
     boolean membershipKnown = !voters.isEmpty() || index == 1;
     if (!membershipKnown || !allows(change)) {
       return this;

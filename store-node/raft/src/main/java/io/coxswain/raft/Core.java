@@ -15,16 +15,17 @@ final class Core {
   /// change.
   private static final int FRACTION = 1 << 16;
 
-  /// The most times that a candidate's timeout doubles. This allows a round trip of sixteen
-  /// election timeouts, and still retries soon enough when missing members return.
+  /// The most times that a candidate's timeout doubles after failed elections. An election can then
+  /// succeed with a round trip of up to sixteen election timeouts, and is still retried soon enough
+  /// when missing members return.
   private static final int RETRY_DOUBLINGS_MAX = 4;
 
   /// The number of consecutive lost elections that are retried quickly while a voter is known to be
   /// down.
   private static final int QUICK_ROUNDS_MAX = 3;
 
-  /// After stepping down, a leader does not campaign for this many election timeouts. That covers
-  /// the other members' timers and one lost election.
+  /// After stepping down, a leader does not campaign for this many election timeouts. That leaves
+  /// time for the other members' election timers to expire, and for one failed election.
   private static final int ABSTAINED_ELECTIONS = 3;
 
   /// etcd's upper bound for election timeouts.
@@ -228,7 +229,8 @@ final class Core {
     }
   }
 
-  /// Postpones an election timer that would expire soon after [Input.StepDown].
+  /// Returns the election deadline, postponed if it falls in the period after [Input.StepDown] in
+  /// which this member must not campaign.
   long postponeElectionAfterStepDown(long deadlineNanos) {
     boolean early = deadlineNanos != Deadline.NEVER && deadlineNanos - abstainUntilNanos < 0;
     return early ? abstainUntilNanos : deadlineNanos;
@@ -268,9 +270,9 @@ final class Core {
     failedElections++;
   }
 
-  /// Whether to retry a lost election quickly. If a voter is known to be down, the loss came from a
-  /// split vote or a stale log, and waiting for that voter cannot help. The retries are limited,
-  /// because this assumption may be wrong.
+  /// Whether to retry a lost election quickly. If a voter is known to be down, the election was
+  /// presumably lost to a split vote or a stale log, and waiting for that voter's response cannot
+  /// help. The quick retries are limited in number, because that presumption may be wrong.
   boolean shouldRetryElectionSoon() {
     return failedElections > 0
         && failedElections <= QUICK_ROUNDS_MAX

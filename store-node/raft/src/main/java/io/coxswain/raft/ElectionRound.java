@@ -38,8 +38,9 @@ final class ElectionRound {
   }
 
   /// Resets the election backoff after an event that makes an election more likely to succeed. If
-  /// the round has already outlasted the reset timeout, it expires after a random delay instead of
-  /// at once, because other members may react to the same event.
+  /// the round has already outlasted the shorter timeout, it expires after a random delay instead
+  /// of at once. Other members may react to the same event, and would otherwise campaign at the
+  /// same moment.
   void resetBackoff() {
     core.resetFailedElections();
     if (hasExpired()) {

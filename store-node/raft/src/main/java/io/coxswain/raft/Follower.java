@@ -5,9 +5,10 @@ import java.util.List;
 
 /// The follower role: replicates the leader's log, or waits for a leader to be elected.
 final class Follower implements Role {
-  /// How long a deferred pre-vote request is kept despite new messages from the leader. The leader
-  /// may have crashed nonetheless: members detect a crash a few milliseconds apart, and its last
-  /// heartbeat may still have been in flight.
+  /// How long a deferred pre-vote request is kept although the leader is still being heard from.
+  /// The leader may have crashed anyway: the requester may have detected the crash a few
+  /// milliseconds before this member, and the leader's last heartbeat may still have been in
+  /// flight.
   private static final long HOLD_NANOS = 200_000_000;
 
   /// When the leader is known to be down, members campaign this far apart. This gives the previous
@@ -36,7 +37,7 @@ final class Follower implements Role {
 
   /// The election timeout of the candidate that this member voted for, which is a lower bound for
   /// this member's own timeout. The new leader's first heartbeat resets this field. An append does
-  /// not, because it does not carry the leader's timeout.
+  /// not reset it, because only heartbeats carry the leader's timeout.
   private long candidateTimeoutNanos;
 
   /// Whether to campaign at once. It is set when a candidate with a less up-to-date log requests a
@@ -98,8 +99,9 @@ final class Follower implements Role {
     return leader == MemberId.NONE && candidateTimeoutNanos == 0 && core.shouldRetryElectionSoon();
   }
 
-  /// The delay before campaigning when a member is known to be down. The most up-to-date member, at
-  /// rank 0, starts at once. A member without a rank picks a random delay.
+  /// The delay before campaigning when a member is known to be down. The leader's heartbeats give
+  /// each member a rank, and the most up-to-date member, at rank 0, starts at once. A member
+  /// without a rank picks a random delay.
   private long failoverDelayNanos() {
     return rank == RANK_UNKNOWN
         ? jitterWithin(GONE_SLOT_NANOS * core.conf().voters().size())

@@ -6,9 +6,9 @@ import java.util.SequencedSet;
 /// The ReadIndex requests that a follower has forwarded to the leader. Each is completed or dropped
 /// exactly once.
 ///
-/// Requests do not time out here, so reads work at any latency. A response also completes all older
-/// reads, because its request was sent after they arrived. For the same reason, only the newest
-/// request is resent in case of message loss.
+/// Requests do not time out here, so reads work at any latency. The response to one request also
+/// completes all older reads, because that request was sent after they arrived. For the same
+/// reason, only the newest request is resent in case a message was lost.
 final class ForwardedReads {
   private final Core core;
 

@@ -5,8 +5,9 @@ package io.coxswain.raft;
 /// Numbers are unique within a term, so a response proves that its sender followed this leader
 /// after the round began. A reused number would let an old response confirm a new read.
 final class HeartbeatRounds {
-  /// The number of send times kept. A response to an older round only shows that its sender is
-  /// alive. A voter with seconds of latency is hundreds of rounds behind.
+  /// The number of recent rounds whose send time is kept. It is large because a voter with seconds
+  /// of latency is hundreds of rounds behind. A response to an older round shows only that its
+  /// sender is alive.
   private static final int TRACKED_ROUNDS = 1024;
 
   private final long[] sentNanos = new long[TRACKED_ROUNDS];

@@ -17,7 +17,7 @@ final class HintHandler {
     this.transfer = transfer;
   }
 
-  /// Handles a hint, and returns whether the leader may have messages to send.
+  /// Handles an [Input.Hint], and returns whether the leader may have messages to send.
   boolean handle(Input.Hint hint) {
     return switch (hint) {
       case Input.TransferLeadership(long to) -> tryBeginTransfer(to);

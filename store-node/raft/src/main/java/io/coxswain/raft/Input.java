@@ -6,7 +6,7 @@ import java.util.List;
 
 /// The inputs of a [RaftNode].
 public sealed interface Input {
-  /// Inputs that only some roles care about; the others ignore them.
+  /// An input that only some roles handle. The other roles ignore it.
   sealed interface Hint extends Input
       permits SnapshotSent, TransferLeadership, Unreachable, Reachable, PeerGone {}
 
@@ -83,8 +83,8 @@ public sealed interface Input {
 
   /// Gives up leadership at once, because this leader cannot replicate to a quorum. `successor` is
   /// told to campaign even if it lacks entries. This member does not campaign for a while, even
-  /// though its log is the longest. It is ignored unless this member is the leader and `successor`
-  /// is another voter.
+  /// though its log is the longest. The input is ignored unless this member is the leader and
+  /// `successor` is another voter.
   record StepDown(long successor) implements Input {}
 
   /// Starts a campaign immediately, as if the election timer had expired. Tests, tools and
@@ -98,7 +98,7 @@ public sealed interface Input {
   record Reachable(long peer) implements Hint {}
 
   /// The peer's process has certainly exited: its port refuses connections, or a different process
-  /// responds. A timeout is no proof, and must not be reported this way.
+  /// responds. A timeout does not prove that, and must not be reported this way.
   record PeerGone(long peer) implements Hint {}
 
   /// Sets the minimum time that this member stays leader without hearing from a quorum. 0 means one
@@ -113,8 +113,8 @@ public sealed interface Input {
     }
   }
 
-  /// Sets a local minimum for this member's election timeout. 0 leaves only the replicated value. A
-  /// longer timeout is always safe, so it needs no consensus.
+  /// Sets a local minimum for this member's election timeout. With 0, only the replicated timeout
+  /// applies. A longer timeout is always safe, so it needs no consensus.
   record WidenTimer(long electionNanos) implements Input {
     public WidenTimer {
       Checks.require(
@@ -124,8 +124,9 @@ public sealed interface Input {
     }
   }
 
-  /// Sets the voters that this member, as the leader, ranks last for succession. It affects only
-  /// the order of the election timers.
+  /// Sets the voters that should be the last to succeed this member as leader. The leader ranks
+  /// them last in its heartbeats, which affects only the order in which the followers' election
+  /// timers expire.
   record RankLast(List<Long> voters) implements Input {
     public RankLast {
       voters = List.copyOf(voters);

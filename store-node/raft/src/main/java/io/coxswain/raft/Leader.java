@@ -267,13 +267,14 @@ final class Leader implements Role {
     peers.all().forEach(peer -> peer.markAwaitingCommit(core.log.commit()));
     readQuorum.clear();
     if (gate.lastCommitLeftOneVoter()) {
-      // Fsync the commit index after removing one of two voters. The removed voter exits, so if
-      // this member lost the commit in a crash, it would wait for that voter's vote forever.
+      // Fsync the commit index after removing one of two voters. The removed voter exits. If this
+      // member then crashed and forgot that the removal had committed, it would wait forever for
+      // that voter's vote.
       core.log.persistQueue().requestCommitSync();
     }
     for (Peer removed : peers.syncWithMembership()) {
-      // A final append tells the removed member that its removal has committed. It gets no further
-      // messages.
+      // A final append tells the removed member that its removal has committed. That member gets no
+      // further messages.
       replication.send(removed, tempo.effectiveTimeoutNanos());
     }
     if (!core.conf().isVoter(core.id())) {
@@ -311,8 +312,9 @@ final class Leader implements Role {
   }
 
   /// Handles a follower's ReadIndex request. The request carries the current term and was sent
-  /// after the follower's reads arrived, so it confirms leadership as a heartbeat response would.
-  /// If the leader and this follower form a quorum, no heartbeat round is needed.
+  /// after the follower's reads arrived, so it counts as that follower's confirmation of this
+  /// leader, as a heartbeat response would. If the leader and this follower form a quorum, no
+  /// heartbeat round is needed.
   private void handleReadRequest(Peer peer, long requestId) {
     if (gate.hasCommittedInOwnTerm() && peers.isQuorumWith(peer)) {
       reads.reply(peer.id, requestId, core.log.commit());

@@ -2,10 +2,11 @@ package io.coxswain.raft;
 
 /// The heartbeat interval and election timeout that the leader uses while a timing change spreads.
 ///
-/// The values must suit every voter, whichever timing epoch it is at. So the leader uses the
-/// shorter heartbeat interval and the longer election timeout. A shorter interval applies at once,
-/// and a longer one only after every reachable voter has acknowledged its epoch. A voter that
-/// returns later adopts it from its first heartbeat.
+/// The values must be safe for every voter, whether it has the old timing epoch or the new one. So
+/// the leader uses the shorter of the two heartbeat intervals and the longer of the two election
+/// timeouts. A shorter heartbeat interval applies at once, and a longer one only after every
+/// reachable voter has acknowledged the new epoch. A voter that reconnects later adopts that epoch
+/// from the first heartbeat that it receives.
 final class LeaderTiming {
   private final Core core;
   private final Peers peers;
@@ -17,7 +18,7 @@ final class LeaderTiming {
   /// enough for the replicated election timeout.
   private long retryNanos;
 
-  /// Recent worst round trip to a quorum.
+  /// The longest recent round-trip time to a quorum.
   private long quorumRttNanos;
 
   private boolean epochAdopted;
@@ -81,9 +82,9 @@ final class LeaderTiming {
     }
   }
 
-  /// Switches fully to the current epoch once every reachable voter has acknowledged it. It first
-  /// waits for a commit in this term, because the log may hold a newer epoch from an earlier
-  /// leader.
+  /// Switches fully to the current epoch once every reachable voter has acknowledged it. The leader
+  /// must first have committed an entry in this term, because the log may hold a newer epoch from
+  /// an earlier leader.
   void maybeAdoptEpoch(boolean ownTermCommitted) {
     if (epochAdopted || !ownTermCommitted) {
       return;

@@ -1,8 +1,9 @@
 package io.coxswain.raft;
 
-/// Member ids are unsigned 64-bit numbers carried in a `long`; zero stands for "nobody".
+/// Member IDs are unsigned 64-bit numbers that are stored in a `long`. Zero means no member.
 public final class MemberId {
-  /// No member: no leader is known, no vote was given, no transfer is under way.
+  /// The ID that means no member, as when no leader is known, no vote was cast or no transfer is in
+  /// progress.
   public static final long NONE = 0;
 
   private MemberId() {}

@@ -13,8 +13,8 @@ public sealed interface Message {
 
   long term();
 
-  /// Whether the message shares a queue with log entries, in the network and at the receiver. It
-  /// may therefore arrive after its sender is known to have exited.
+  /// Whether the message shares a queue with log entries, in the network and at the receiver. Such
+  /// a message can be delayed, and may arrive after its sender is known to have exited.
   default boolean isBulk() {
     return switch (this) {
       case Append _, AppendReply _, ProposeForward _, InstallSnapshot _ -> true;
@@ -61,7 +61,8 @@ public sealed interface Message {
   /// Carries the entries that follow `(prevTerm, prevIndex)` in the leader's log. An empty append
   /// probes the follower's log or announces `commit`.
   ///
-  /// @param commitOnly it only announces `commit`, so a follower that accepts it need not respond
+  /// @param commitOnly whether the append only announces `commit`, in which case a follower that
+  ///     accepts it need not respond
   record Append(
       long from,
       long to,
@@ -142,7 +143,7 @@ public sealed interface Message {
 
   /// Proposals that a follower forwards. Only the leader of exactly this term accepts them, and
   /// they are never forwarded again. So a proposal that is not in the next leader's log can never
-  /// appear later.
+  /// be appended later, and is safe to propose again.
   record ProposeForward(long from, long to, long term, List<Payload> payloads) implements Message {
     public ProposeForward {
       payloads = List.copyOf(payloads);

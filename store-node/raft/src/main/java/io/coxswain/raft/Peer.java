@@ -21,12 +21,12 @@ final class Peer {
   /// The newest timing epoch that the peer has adopted.
   private long timingEpoch;
 
-  /// The time of the last append response or stall probe. A stalled peer is probed once per
-  /// heartbeat interval.
+  /// The time of the last append response, or of the last probe that was sent because the peer's
+  /// responses had stalled. A stalled peer is probed once per heartbeat interval.
   private long appendNanos;
 
-  /// The highest index that a request on this peer needs to see committed. The leader sends the
-  /// peer that commit index without delay.
+  /// The highest log index whose commit a client request on this peer is waiting for. The leader
+  /// tells the peer of that commit without delay.
   private long awaitedIndex;
 
   Peer(long id, Progress progress, long nowNanos) {

@@ -23,8 +23,8 @@ final class PreCandidate extends Candidacy {
     countVote(core.id(), true);
   }
 
-  /// Avoids a split vote between two pre-candidates. The one with the staler log yields, or the one
-  /// with the lower ID if the logs are equal.
+  /// Avoids a split vote between two pre-candidates. The one with the less up-to-date log becomes a
+  /// follower. If the logs are equal, the one with the lower ID does.
   @Override
   public void onPreVoteGranted(Message.PreVote rival) {
     boolean equalLogs =
@@ -34,8 +34,8 @@ final class PreCandidate extends Candidacy {
     }
   }
 
-  /// Becomes a follower after voting in the current term. That candidate is about to win, and a
-  /// campaign in the next term would depose it at once.
+  /// Becomes a follower after voting for another candidate in the current term. That candidate is
+  /// about to win, and a campaign in the next term would depose it at once.
   @Override
   public void onVoteGranted(long retryNanos) {
     core.becomeFollower(core.term(), MemberId.NONE);

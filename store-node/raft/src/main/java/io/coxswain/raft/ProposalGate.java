@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /// Decides which proposals a leader may append.
 ///
 /// Invariant: a leader's log has at most one uncommitted membership or timing change. A change is
-/// rejected until the leader has committed an entry of its own term, because an earlier leader's
-/// change may still be pending until then.
+/// rejected until the leader has committed an entry of its own term, because until then an earlier
+/// leader's change may still be uncommitted.
 final class ProposalGate {
   private final Core core;
   private final long ownTermIndex;
@@ -51,8 +51,8 @@ final class ProposalGate {
   }
 
   /// The highest index that this leader may commit. A leader that is being removed from a two-voter
-  /// cluster leaves the commit of that removal to the other voter. Otherwise that voter could miss
-  /// the commit, and wait forever for the removed member's vote.
+  /// cluster does not commit that removal itself, but lets the other voter do so. Otherwise that
+  /// voter might never learn of the commit, and would wait forever for the removed member's vote.
   long maxCommittableIndex() {
     return isRemovingLeaderOfTwoVoters() ? pairRemovalIndex - 1 : Long.MAX_VALUE;
   }
@@ -92,8 +92,9 @@ final class ProposalGate {
   }
 
   /// Rejects commands while the removal of one of two voters is uncommitted. If the remaining voter
-  /// misses that commit, it still needs the removed member's vote. A removed member with a longer
-  /// log would refuse the vote, and would never start an election itself.
+  /// does not learn that the removal has committed, it still needs the removed member's vote.
+  /// Further entries could leave the removed member with the longer log. It would then refuse the
+  /// vote, and would never start an election itself.
   private Optional<Reason> checkCommand() {
     return pairRemovalIndex > core.log.commit() ? Optional.of(Reason.NOT_READY) : Optional.empty();
   }

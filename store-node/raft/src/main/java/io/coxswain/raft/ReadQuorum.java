@@ -2,13 +2,15 @@ package io.coxswain.raft;
 
 import java.util.List;
 
-/// Picks the followers that get the heartbeats of a read round.
+/// Picks the followers to which the leader sends the heartbeats of a ReadIndex round.
 ///
 /// While rounds follow each other closely, only the voters that confirmed the previous round get a
-/// heartbeat. If one of them is late, the leader broadcasts. Periodic heartbeats are always
-/// broadcast, so the fastest voters are picked again in every interval.
+/// heartbeat. If one of them responds late, the leader sends the heartbeat to all followers.
+/// Periodic heartbeats are always broadcast, so the fastest voters are picked again in every
+/// interval.
 final class ReadQuorum {
-  /// The most latency that a slow follower can add to a read.
+  /// How long the leader waits for the picked voters before it broadcasts. This is the most latency
+  /// that a slow follower can add to a read.
   static final long WAIT_NANOS = 1_800_000;
 
   private List<Peer> fastest = List.of();

@@ -11,8 +11,8 @@ import java.util.List;
 /// Pending reads share a round. A read joins only a round that begins after it arrived, so the
 /// acknowledgements prove that this member was still the leader after the read began.
 final class ReadRounds {
-  /// The minimum time between the starts of overlapping rounds. On a LAN a round ends sooner, so
-  /// rounds run one at a time and batch many reads.
+  /// The minimum time between the starts of overlapping rounds. On a LAN a round completes in less
+  /// time, so rounds never overlap there, and each batches many reads.
   private static final long SPACING_NANOS_MIN = 5_000_000;
 
   /// How many overlapping heartbeat rounds may start per round trip on a high-latency network. This

@@ -42,8 +42,8 @@ final class Replication {
   }
 
   /// Requests a snapshot for a peer whose next entries were compacted, even if appends are in
-  /// flight. An unresponsive peer gets none. After a failure, it retries at most once per heartbeat
-  /// interval.
+  /// flight. An unresponsive peer gets no snapshot. A failed transfer is retried at most once per
+  /// heartbeat interval.
   private void requestSnapshot(Peer peer, long windowNanos) {
     boolean due = peer.progress.state() == ProgressState.REPLICATE || peer.progress.maySend();
     if (!due || !peer.isRecentlyActive(core.now(), windowNanos)) {

@@ -2,8 +2,8 @@ package io.coxswain.raft;
 
 import java.util.List;
 
-/// Behaviour of a member in one role. Each role holds only the state that exists in it; leaving
-/// a role forgets that state.
+/// The behaviour of a member in one Raft role. Each role holds the state that only it needs, and
+/// that state is dropped when the member leaves the role.
 sealed interface Role permits Follower, Candidacy, Leader {
   RoleKind kind();
 

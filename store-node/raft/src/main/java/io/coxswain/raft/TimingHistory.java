@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 /// The last two epochs of the replicated timing, as state-machine metadata and snapshots keep them.
 ///
-/// A new leader can't know which members already follow the newest epoch, so it starts with the
-/// smaller heartbeat and the larger election timeout of the two.
+/// A new leader cannot know which members have already adopted the newest epoch, so it starts with
+/// the shorter heartbeat interval and the longer election timeout of the two epochs.
 public record TimingHistory(Timing current, Timing previous) {
   public TimingHistory {
     requireNonNull(current, "current is null");

@@ -5,7 +5,7 @@ package io.coxswain.raft;
 /// election timer further.
 ///
 /// Invariant: a voter never waits less than the replicated timeout. So once all voters have
-/// acknowledged an epoch, the leader may slow its heartbeats to that epoch's interval.
+/// acknowledged a timing epoch, the leader may lengthen its heartbeat interval to that epoch's.
 final class TimingState {
   private TimingHistory history;
   private long heardElectionNanos;
@@ -40,7 +40,8 @@ final class TimingState {
   }
 
   /// Records the timing in a heartbeat. A reordered heartbeat with an older epoch is ignored,
-  /// because the leader may already have slowed down after this voter acknowledged the newer one.
+  /// because this voter has acknowledged the newer epoch, and the leader may already have
+  /// lengthened its heartbeat interval.
   void onHeartbeat(long term, Timing timing) {
     if (term == heardTerm && timing.epoch() < heardEpoch) {
       return;

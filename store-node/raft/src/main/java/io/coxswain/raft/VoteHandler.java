@@ -57,8 +57,8 @@ final class VoteHandler {
     }
   }
 
-  /// A member votes for at most one candidate per term, and for none once another member leads that
-  /// term.
+  /// Whether this member may vote for the candidate. A member votes for at most one candidate per
+  /// term, and for none once it knows the term's leader.
   private boolean canVoteFor(long candidate) {
     long leader = core.role().leader();
     return core.vote() == candidate

@@ -10,10 +10,12 @@ package io.coxswain.raft.progress;
 public final class Progress {
   private final Inflights inflights;
 
-  /// Highest index known to be on the follower's disk and equal to ours. Invariant: never falls.
+  /// The highest index up to which the follower's log is known to be on disk and to match the
+  /// leader's. It never decreases.
   private long match;
 
-  /// Next index to send. Invariant: `match < next`; in REPLICATE it runs ahead of acknowledgements.
+  /// The next index to send, which is always greater than `match`. In REPLICATE, it advances when
+  /// entries are sent, before they are acknowledged.
   private long next;
 
   private ProgressState state = ProgressState.PROBE;
