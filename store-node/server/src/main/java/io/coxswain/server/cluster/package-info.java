@@ -14,7 +14,7 @@
 /// | `peer` | the connections to the other members |
 /// | `peer.transfer` | the files of a snapshot transfer |
 /// | `peer.codec` | peer messages and their checksums |
-/// | `timing` | measurements of round trips, fsync and pauses, and the deadlines that follow them |
+/// | `timing` | measurements of round trips, fsync and pauses, and deadlines derived from them |
 ///
 /// Start reading at `ConsensusLoop`, then `Applier`.
 @NullMarked

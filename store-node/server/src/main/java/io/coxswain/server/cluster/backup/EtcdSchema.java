@@ -19,9 +19,9 @@ import java.util.List;
 /// | `members_removed` | id in hex | |
 /// | `meta` | see below | |
 ///
-/// Only [EtcdDatabase] reads the members and alarms, because in a snapshot they refer to the old
-/// cluster. The bucket `cluster` is neither imported nor exported, because etcd 3.6 would reject
-/// the cluster version 3.7.
+/// Only [EtcdDatabase] reads the members and alarms, for a conversion. An import skips them,
+/// because in a snapshot they refer to the old cluster. The bucket `cluster` is neither imported
+/// nor exported, because etcd 3.6 would reject the cluster version 3.7.
 final class EtcdSchema {
   static final String ALARM = "alarm";
   static final String AUTH = "auth";

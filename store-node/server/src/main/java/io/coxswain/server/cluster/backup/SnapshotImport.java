@@ -163,8 +163,9 @@ public final class SnapshotImport {
   }
 
   /// Whether the `ReplayStart` record that Coxswain adds to a snapshot matches the file's applied
-  /// index. If etcd has run on the file, the record is still there but is stale. `etcdutl snapshot
-  /// restore` overwrites the applied index, so its output may or may not match.
+  /// index. The record is stale if etcd has run on the file, because etcd keeps the record but
+  /// advances the index. `etcdutl snapshot restore` overwrites the applied index, so the record in
+  /// its output may or may not match.
   private boolean hasCurrentReplayStart() {
     return start.getIndex() == appliedIndex;
   }

@@ -39,8 +39,9 @@ final class StateHash implements ExportLane.Work {
     crc.update(entry.value().asReadOnlyByteBuffer());
   }
 
-  /// Adds the bucket's name to the CRC and saves the result as the hash, unless the bucket is
-  /// `meta`. `meta` is scanned last, so its entries never affect the saved hash.
+  /// Adds the bucket's name to the CRC and saves the CRC as the hash, unless the bucket is `meta`.
+  /// The entries of `meta` are added to the CRC too, but that bucket is scanned last, so they never
+  /// reach the saved hash.
   private void endBucket(String name) {
     if (!name.equals(EtcdSchema.META)) {
       crc.update(name.getBytes(US_ASCII));

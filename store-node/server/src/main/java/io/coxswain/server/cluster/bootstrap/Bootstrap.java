@@ -37,12 +37,13 @@ import org.slf4j.LoggerFactory;
 /// 4. The member creates its WAL and deletes its copy of the ID. Only then does it vote and
 /// acknowledge entries.
 ///
-/// The quorum is q of the n - 1 other voters, where q is a majority of n. For n = 3, that is both.
-/// The voters that registered the first directory and those asked about a second one overlap in at
-/// least 2q - (n - 1) members, which is two for any odd n. So one of them may have lost its disk
-/// too, and the other still rejects the member. With one response fewer, two members that lost
-/// their disks could admit each other. The member's earlier vote is irrelevant, so the candidate
-/// that it voted for need not be running.
+/// Here, a quorum is q of the n - 1 other voters, where q is a majority of all n. In a three-member
+/// cluster, that is both other voters. The quorum that registered a member's first directory and
+/// the quorum that is asked about a second one have at least 2q - (n - 1) voters in common, which
+/// is two for any odd n. So even if one of those two has lost its disk too, the other still rejects
+/// the member. With one response fewer, two members that lost their disks could admit each other.
+/// The check does not depend on how the member voted before, so the candidate that it voted for
+/// need not be running.
 public final class Bootstrap {
   private static final Logger LOG = LoggerFactory.getLogger(Bootstrap.class);
 
@@ -90,7 +91,8 @@ public final class Bootstrap {
     /// its URLs. The current plan might then never get enough responses. The revised plan asks the
     /// voters in the newest member list, as a joining member would.
     public Optional<Plan> reviseFromReplies(List<RecallReply> replies) {
-      // A peer that has applied only some of the initial entries has an incomplete list.
+      // Ignore a list that is not newer than the initial entries. A peer that has applied only some
+      // of those entries has an incomplete list.
       long knownIndex = Math.max(known.index(), others.size() + 1);
       return RemotePeers.newestCluster(replies)
           .map(ClusterFinder.Cluster::members)

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// The rules for mount points and symbolic links inside a data directory (decision 085). A member
-/// can run with them, but a rename would leave their contents behind. So an operation that renames
-/// directories fails before it changes anything.
+/// can run with them, but renaming a directory would not move the data behind them. An operation
+/// that renames directories therefore checks for them first, and fails without changing anything.
 public final class DataDirMounts {
   private static final List<String> PARTS =
       List.of(DataLayout.MEMBER, DataLayout.WAL, DataLayout.STATE);

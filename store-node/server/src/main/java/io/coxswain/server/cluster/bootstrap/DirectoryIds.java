@@ -108,8 +108,9 @@ public final class DirectoryIds {
         .log("registered a member's data directory ID");
   }
 
-  /// Writes the initial registry of a restored member. All initial members may vote from the start,
-  /// so none of them may return with an empty directory.
+  /// Writes the initial registry of a restored member. It registers a placeholder directory ID for
+  /// every initial member. They may all vote from the start, so none of them may be admitted later
+  /// with an empty directory.
   static void registerInitialMembers(Disk disk, NewCluster cluster) throws IOException {
     TreeMap<Long, Long> all = new TreeMap<>();
     cluster.members().forEach(member -> all.put(member.id(), cluster.clusterId()));

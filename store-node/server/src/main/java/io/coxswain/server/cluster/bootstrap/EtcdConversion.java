@@ -87,7 +87,8 @@ public final class EtcdConversion {
       writeState(store, members, term, settings);
       writeLog(target, members.toConfState(), term, newTranslator(store, members, settings));
     }
-    // The leader raises the feature level once every member reports this format.
+    // Record the highest data format. The leader raises the feature level once every member reports
+    // that format.
     Restore.finish(target, FeatureLevel.HIGHEST);
   }
 
@@ -126,8 +127,8 @@ public final class EtcdConversion {
         database.newDataReader(), store, settings.memory(), EtcdLogTranslator::translate);
   }
 
-  /// The last entry to convert. If the WAL disagrees with the database at the applied index, its
-  /// later entries are stale.
+  /// Returns the index of the last entry to convert. If the WAL's term at the applied index differs
+  /// from the database's, the WAL's later entries are stale and are left out.
   private long lastValidIndex(long applied, long term) {
     return recovered.entries().termAt(applied) == term ? recovered.lastIndex() : applied;
   }

@@ -14,9 +14,12 @@ import java.util.Optional;
 /// Replaces etcd's files in a data directory with ours, so that a crash at any point loses nothing (decision 054).
 ///
 /// 1. Our files are written to `staged/etcd-N/`. etcd can still start.
-/// 2. The file `proxy` is created. etcd exits if it finds that name beside `member`, and does not bootstrap without `member` either.
-/// 3. The directory `replaced/etcd-N/` is created. From here on, a start finishes the swap instead of converting again.
-/// 4. etcd's files move there, and ours take their place. Ours include a file `member/snap`, where etcd needs a directory.
+/// 2. The file `proxy` is created. While that file exists, etcd cannot start: it exits if it also
+///    finds `member`, and it does not bootstrap a new member either.
+/// 3. The directory `replaced/etcd-N/` is created. From here on, a restarted member finishes the
+///    swap instead of converting again.
+/// 4. etcd's files move there, and ours take their place. Ours include a regular file
+///    `member/snap`, which keeps etcd from starting because it needs a directory there.
 /// 5. `proxy` is deleted.
 ///
 /// If etcd's `member` cannot be moved in step 4, the earlier steps are undone so that etcd can start.

@@ -47,7 +47,8 @@ import org.slf4j.LoggerFactory;
 ///   cluster ID, each member decides whether to recover, refuse to start, or ignore the flag. So
 ///   the flag may stay set permanently.
 ///
-/// From feature level 3, each of them also starts a new incarnation (decision 088).
+/// From feature level 3, each kind of recovery also gives the cluster a new incarnation ID
+/// (decision 088).
 public final class QuorumRecovery {
   private static final Logger LOG = LoggerFactory.getLogger(QuorumRecovery.class);
 
@@ -233,8 +234,8 @@ public final class QuorumRecovery {
     }
 
     /// The changes that leave only this member. A learner promotes itself first, because a cluster
-    /// always needs a voter. If no change is needed, an empty entry commits the entries that are
-    /// kept and overwrites the others.
+    /// always needs a voter. If no change is needed, returns one empty entry, which commits the
+    /// entries that are kept and overwrites those that are dropped.
     List<Payload> removalPayloads() {
       List<ConfChange> changes = new ArrayList<>();
       if (conf.isLearner(id)) {

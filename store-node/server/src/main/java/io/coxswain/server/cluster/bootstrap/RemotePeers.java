@@ -29,15 +29,15 @@ public final class RemotePeers implements Bootstrap.ClusterFinder {
 
   private static final long PAUSE_MILLIS = 100;
 
-  /// A running member redials an unreachable peer within this time: `PeerSettings#redialMax()` plus
-  /// the dial itself.
+  /// The time within which a running member redials an unreachable peer: `PeerSettings#redialMax()`
+  /// plus the dial itself.
   public static final Duration CALLED_WITHIN = Duration.ofMillis(1200);
 
   private static final int ROUNDS_PER_NOTICE = 50;
   private static final int BRIEF_ROUNDS_MAX = 3;
 
-  /// Advice for an initial member that gets no response. It knows only the other initial members,
-  /// so it cannot find the current voters if all of those were removed.
+  /// Advice for an initial member that gets no response. Such a member knows only the other initial
+  /// members, so it cannot find the current voters if all of those were removed.
   private static final String JOIN_INSTEAD =
       ". If the cluster already runs and has removed all of them, restart this member with"
           + " --initial-cluster-state=existing and the current members in --initial-cluster";

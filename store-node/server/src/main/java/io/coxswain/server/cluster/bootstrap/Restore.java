@@ -43,7 +43,8 @@ import java.util.List;
 ///
 /// The cluster and member IDs also depend on the file's hash and the restore options. So a member
 /// of the old cluster, a member with an empty directory, and a member restored from another file
-/// all get different cluster IDs. In etcd, they would share a log but have different data.
+/// all get different cluster IDs. In etcd, such members would get the same cluster ID, and could
+/// share a log although their data differs.
 public final class Restore {
   private final Disk disk;
   private final StateStore.Opener stores;
@@ -122,8 +123,8 @@ public final class Restore {
     List<String> locked;
     try (StateStore store = stores.open(new StateDirectory(disk).recoverCurrent(0))) {
       content = SnapshotImport.run(file, store, memory, request.bumpRevision());
-      // An import from etcd must accept every write that etcd has accepted, so it gets no tenant
-      // limits.
+      // A cluster that imports from etcd gets no tenant limits, because it must accept every write
+      // that etcd has accepted.
       TenantAccounts.restore(
           store, request.follows() == Follows.ETCD ? List.of() : content.tenants());
       try (StateStore.View view = store.view();
@@ -162,9 +163,9 @@ public final class Restore {
     return start;
   }
 
-  /// A restore keeps the feature level of the snapshot's cluster, so that a rollback stays
-  /// possible. An etcd snapshot gets the highest level, because it has no earlier release to roll
-  /// back to.
+  /// Returns the feature level of the restored cluster. It keeps the level of the snapshot's
+  /// cluster, so that a rollback to the earlier release stays possible. A cluster restored from an
+  /// etcd snapshot gets the highest level, because it has no earlier release to roll back to.
   private static FeatureLevel initialLevel(ReplayStart start) {
     // Tenants need feature level 2, but the snapshot may record a lower one: a newly restored
     // cluster can have tenants before it has raised its level.

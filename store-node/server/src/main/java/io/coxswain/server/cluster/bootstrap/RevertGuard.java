@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Detects that this member's data directory was reverted to an older copy. Thread-safe.
 ///
-/// Every member reports its applied index to its peers, which return the highest reported value in
-/// each handshake. An applied entry is committed and on the member's own disk, so neither a crash
-/// nor a later leader can remove it.
+/// Every member reports its applied index to its peers. In each handshake, a peer sends back the
+/// highest index that this member has reported to it. An applied entry is committed and on the
+/// member's own disk, so neither a crash nor a later leader can remove it. If the member lacks that
+/// entry, its data was therefore reverted.
 public final class RevertGuard {
   private final long bootId;
   private final RevertMarker marker;
@@ -31,7 +32,7 @@ public final class RevertGuard {
   /// The state of the WAL at startup.
   ///
   /// @param removed the members that the WAL's entries remove. Their reports are ignored, because
-  ///     `--force-new-cluster` may have dropped entries that they saw.
+  ///     `--force-new-cluster` may have dropped the entries that those reports refer to.
   public record Start(long lastIndex, Set<Long> removed) {
     public static Start of(RecoveredLog log) {
       return new Start(

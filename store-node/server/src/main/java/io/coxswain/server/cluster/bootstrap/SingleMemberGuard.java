@@ -11,14 +11,15 @@ import io.coxswain.server.storage.wal.RecoveredLog;
 import java.util.List;
 import java.util.Optional;
 
-/// Detects that the member that bootstrapped a cluster alone has lost its disk. No peer registered
-/// its data directory, and with an empty disk it has no peer to ask. So it would bootstrap the
-/// cluster again with its old IDs. But the members that it added later still connect to it.
+/// Detects that the initial member of a single-member cluster has lost its disk. No peer registered
+/// its data directory, and with an empty disk it has no peer to ask, so it would bootstrap the
+/// cluster again with its old IDs. The loss shows when a member that it added earlier connects to
+/// it.
 ///
-/// While it is the only voter, adding a member needs an entry in its log. While it is the only
-/// member, only it can tell the new member that it was added, and it does so after applying that
-/// entry. So if its member list has never changed and another member of its cluster connects, it
-/// must have lost an earlier log.
+/// That connection is proof of the loss. A second member can be added only by an entry in the
+/// initial member's log, and learns that it was added only after the initial member has applied
+/// that entry. So if the initial member's member list has never changed and another member of its
+/// cluster connects, the initial member must have lost an earlier log.
 ///
 /// @param alone whether the log lists only this member, or does not exist yet
 /// @param logIsComplete whether the log starts at the first entry, and so holds every membership change

@@ -75,8 +75,8 @@ public final class WalBootstrap {
   /// Creates the empty WAL of a member that joins a running cluster and gets all data from the
   /// leader.
   ///
-  /// @param format the other members' data format; an older one would keep a new cluster from
-  ///     raising its level
+  /// @param format the data format to record, which is the oldest among the other members.
+  ///     Recording an even older one would keep a new cluster from raising its feature level.
   public WriteAheadLog.Opened join(LogIdentity identity, FeatureLevel format) throws IOException {
     refuseStateWithoutLog();
     disk.createDirectories(DataLayout.MEMBER);

@@ -86,8 +86,8 @@ public final class WalOwner {
         : dataDirOwner.startsWith("%016x ".formatted(identity.memberId()));
   }
 
-  /// Whether only etcd has written to the WAL. An etcd WAL that an older Coxswain release has
-  /// appended to counts as the member's own, because no other WAL has those writes.
+  /// Whether only etcd has written to the WAL. If an older Coxswain release has appended to an etcd
+  /// WAL, that WAL counts as the member's own, because it is the only copy of those entries.
   private boolean isWrittenByEtcd() throws IOException {
     String last = ReadOnlyLog.segmentsIn(disk, DataLayout.WAL).getLast();
     try (Disk.File segment = disk.open(DataLayout.WAL + "/" + last)) {

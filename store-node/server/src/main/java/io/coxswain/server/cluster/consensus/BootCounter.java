@@ -5,9 +5,9 @@ import io.coxswain.server.base.disk.DataLayout;
 import io.coxswain.server.base.world.Disk;
 import java.io.IOException;
 
-/// Counts the starts of a member. The count is durable before the first request ID of a start is
-/// issued. A count lowered by disk corruption would repeat IDs, so [AtomicFile] rejects a corrupt
-/// file.
+/// Counts the starts of a member. The count is part of every request ID, and is durable before the
+/// first ID is issued. If disk corruption lowered it, IDs would repeat, so [AtomicFile] rejects a
+/// corrupt file.
 public final class BootCounter {
   private BootCounter() {}
 

@@ -70,8 +70,8 @@ final class ClientRequests {
     return reads.slowRounds();
   }
 
-  /// Submits all queued writes and reads. Call it only while a leader is known. Otherwise requests
-  /// wait for the next leader until they time out, as in etcd.
+  /// Submits all queued writes and reads. Call it only while a leader is known. Without a leader,
+  /// requests stay queued until one is elected or they time out, as in etcd.
   void submitQueued(long nowNanos) {
     proposals.resume();
     for (var batch = proposals.nextBatch(); !batch.isEmpty(); batch = proposals.nextBatch()) {
@@ -88,9 +88,9 @@ final class ClientRequests {
 
   /// Proposes the payloads if this member is still the leader of `term`, and otherwise drops them.
   ///
-  /// @param status the core's current status, not the published view. The core may have learned of a
-  ///     new leader earlier in this turn. It would then forward the deposed leader's proposals,
-  ///     such as revocations of leases that are still alive.
+  /// @param status the core's current status, not the published view. The core may have learned of
+  ///     a new leader earlier in this turn of the lane. It would then forward the payloads to that
+  ///     leader, although they may be outdated, such as revocations of leases that are still alive.
   void proposeAsLeader(RaftStatus status, long term, List<Payload> payloads) {
     if (status.role() == RoleKind.LEADER && status.term() == term) {
       core.accept(new Input.Propose(payloads));
@@ -156,8 +156,8 @@ final class ClientRequests {
     };
   }
 
-  /// Proposes lost requests again once the first entry of `term` is applied. A request from an
-  /// earlier term that is not applied by then can never commit.
+  /// Proposes the lost requests of earlier terms again, once the first entry of `term` is applied.
+  /// A request from an earlier term that is not applied by then can never commit.
   void retryLostProposals(long term) {
     List<ConsensusEvent.Propose> lost = inFlight.removeLostBeforeTerm(term);
     if (!lost.isEmpty()) {
@@ -184,8 +184,8 @@ final class ClientRequests {
     reads.fail(read -> read.startNanos() - cutoffNanos <= 0, WireError.TIMEOUT);
   }
 
-  /// Fails all pending writes and reads after this member was removed. Membership changes keep
-  /// waiting for their responses, because one of them may be that removal.
+  /// Fails all pending writes and reads after this member was removed. Pending membership changes
+  /// are not failed, because one of them may be the request that removed this member.
   void failPendingAfterRemoval(long nowNanos) {
     pending.requests().expire(nowNanos, _ -> WireError.STOPPED);
     reads.fail(_ -> true, WireError.STOPPED);

@@ -155,9 +155,9 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
         deferred.releaseUpTo(sequence);
       }
       case ConsensusEvent.PeersRead() -> {
-        // A follower that has a leader ignores this event, so its election timer stays delayed for
-        // as long as ElectionTimerGuard allows. A leader on the same host was paused too, and needs
-        // that time to send its next heartbeat.
+        // Only a leader, or a member without one, ends the timer's delay here. A follower that has
+        // a leader delays its election for as long as ElectionTimerGuard allows, because a leader
+        // on the same host was paused too and needs that time to send its next heartbeat.
         if (isLeader() || view().leader() == 0) {
           timerGuard.onPeerSocketsRead();
         }
@@ -196,8 +196,8 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     outlets.onLogMemoryUsage(raft.logBytesInMemory());
   }
 
-  /// Runs on the caller's thread, so that a proposal reaches the WAL, and a persisted entry reaches
-  /// the applier, without a context switch.
+  /// Returns true, so that the thread that posts an event also runs this lane. A proposal then
+  /// reaches the WAL, and a persisted entry the applier, without a context switch.
   @Override
   public boolean runsOnCallerThread() {
     return true;

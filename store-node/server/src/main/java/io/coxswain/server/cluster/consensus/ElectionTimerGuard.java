@@ -1,8 +1,9 @@
 package io.coxswain.server.cluster.consensus;
 
 /// Prevents needless elections after a process pause. A member resumes with overdue timers and with
-/// unread heartbeats in its sockets. The guard delays a late timer until the sockets are read, so
-/// that a follower does not campaign against a healthy leader.
+/// unread heartbeats in its sockets. The guard delays a late timer, meaning one that fires well
+/// after its deadline, until the sockets are read, so that a follower does not campaign against a
+/// healthy leader.
 ///
 /// A deadline that was already due when it was set does not count as late. This happens when the
 /// leader is known to be down, or has told this member to campaign. Confined to the consensus lane.
@@ -33,9 +34,9 @@ final class ElectionTimerGuard {
     this.readPeers = readPeers;
   }
 
-  /// Sets the next deadline, which the Raft core computed at `computedAtNanos`. If the previous deadline
-  /// was already late at that time, the process was paused. The new deadline can then count as late
-  /// even if it was already due when it was set.
+  /// Sets the next deadline, which the Raft core computed at `computedAtNanos`. A deadline that is
+  /// already due when it is set normally does not count as late. The exception is when the previous
+  /// deadline was late at that time too, which shows that the process was paused.
   void setDeadline(long deadlineNanos, long computedAtNanos) {
     if (deadlineNanos != currentDeadlineNanos) {
       boolean missedDuringPause =
@@ -74,8 +75,8 @@ final class ElectionTimerGuard {
     reading = false;
   }
 
-  /// Returns when to check the timer next. During a delay, that is the end of the delay or the
-  /// deadline, whichever is later, because a received message may have extended the deadline.
+  /// Returns when to check the timer next. During a delay, that is normally the end of the delay.
+  /// If a received message has moved the deadline beyond that, it is the deadline.
   long nextCheckNanos() {
     boolean heldBack =
         reading && currentDeadlineNanos != NONE && currentDeadlineNanos - readingUntilNanos < 0;

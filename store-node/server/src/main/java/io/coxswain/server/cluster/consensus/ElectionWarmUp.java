@@ -25,8 +25,8 @@ import java.util.TreeMap;
 /// Raft nodes, which share nothing with the member's own node.
 ///
 /// The JVM links each pattern switch on first use. That takes milliseconds, and the AOT cache
-/// cannot store the result. Without a warm-up, it would happen in the member's first election,
-/// while all writes wait (decision 033).
+/// cannot store the result. Without a warm-up, the linking would happen in the member's first
+/// election, while all writes wait (decision 033).
 public final class ElectionWarmUp {
   private static final List<Long> VOTERS = List.of(1L, 2L, 3L);
   private static final Timing TIMING = new Timing(0, 100_000_000, 1_000_000_000, 100_000_000);

@@ -31,8 +31,9 @@ public final class LeaseProposer implements LeaseRaftOperations {
     this.consensus = consensus;
   }
 
-  /// Confirms leadership with a ReadIndex round. If leadership is lost during the round, the
-  /// consensus lane notifies the lessor before it retries the round at the next leader.
+  /// Confirms leadership with a ReadIndex round. If this member loses leadership during the round,
+  /// the round is retried at the next leader and may succeed. That is safe because the consensus
+  /// lane notifies the lessor of the loss first.
   ///
   /// Also fails unless the cluster is a primary, because the lessor may not know yet that the
   /// cluster was demoted.

@@ -64,8 +64,8 @@ public final class PendingRequests<T> {
         });
   }
 
-  /// Exempts a call from expiry. Its request is being applied, so a timeout would report a known
-  /// outcome as unknown.
+  /// Exempts a call from expiry. Its request is already being applied, so a timeout would tell the
+  /// client that the outcome is unknown although it is about to be known.
   void disableExpiry(long id) {
     byId.computeIfPresent(id, (_, waiting) -> waiting.withoutExpiry());
   }

@@ -29,8 +29,8 @@ public final class PromotionCounts {
     }
   }
 
-  /// Returns the number of proposed promotions that took effect. Only this count needs their
-  /// outcomes, so they are looked up in the member list on each call.
+  /// Returns the number of proposed promotions that took effect. Their outcomes are not tracked as
+  /// they happen: each call looks up the pending ones in the member list.
   public synchronized long successes() {
     Iterator<Long> each = proposed.iterator();
     while (each.hasNext()) {

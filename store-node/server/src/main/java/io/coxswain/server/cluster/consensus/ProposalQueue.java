@@ -15,7 +15,7 @@ import java.util.function.LongPredicate;
 /// The queue has no timeouts. A request whose caller has stopped waiting is dropped when it reaches
 /// the head.
 final class ProposalQueue {
-  /// The size of one append message, the same as in etcd.
+  /// The size limit of a batch, which is that of one append message, as in etcd.
   private static final long BATCH_BYTES_MAX = 1 << 20;
 
   private static final int BATCH_COUNT_MAX = 1024;

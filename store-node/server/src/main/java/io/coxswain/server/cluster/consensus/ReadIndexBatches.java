@@ -14,9 +14,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /// Batches the linearizable reads that wait for a read index. All reads that arrive in one turn of
-/// the lane share a round. No read joins a round that has started, because its index could then be
-/// older than the read (etcd #20418). The core resends lost requests, so a round is retried, with a
-/// new ID, only when the core drops it. Confined to the consensus lane.
+/// the lane share a round. No read joins a round that has started, because the round's read index
+/// could then be older than the read (etcd #20418). The core resends lost requests, so a round is
+/// retried, with a new ID, only when the core drops it. Confined to the consensus lane.
 public final class ReadIndexBatches {
   /// The limit on pending reads. Further reads are rejected.
   private static final int WAITING_MAX = 100_000;

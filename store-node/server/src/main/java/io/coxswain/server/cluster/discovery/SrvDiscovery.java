@@ -46,7 +46,8 @@ public record SrvDiscovery(Resolver resolver, BiPredicate<URI, URI> sameAddress)
     for (URI url : urls.stream().distinct().toList()) {
       List<URI> own = advertised.stream().filter(each -> sameAddress.test(each, url)).toList();
       if (own.isEmpty()) {
-        // The other members publish their names once they run.
+        // Use the URL as another member's name. Its real name is unknown until it runs and
+        // publishes it.
         members.put(url.toString(), List.of(url));
       } else if (own.stream().anyMatch(each -> each.getScheme().equals(url.getScheme()))) {
         members.computeIfAbsent(config.name(), _ -> new ArrayList<>()).add(url);

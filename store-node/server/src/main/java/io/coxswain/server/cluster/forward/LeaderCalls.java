@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 
-/// Sends idempotent requests to the leader, and resends pending ones when the leader changes. A
-/// partitioned leader never responds, and a short lease would expire before the request timed out.
-/// Thread-safe.
+/// Sends idempotent requests to the leader, and resends pending ones when the leader changes.
+/// Waiting for the old leader is not enough: if it is partitioned it never responds, and a short
+/// lease would expire before the request timed out. Thread-safe.
 final class LeaderCalls {
   /// The retry limit after a leader change. Retries are needed because a new leader rejects
   /// requests until it has applied its first entry.
@@ -50,8 +50,9 @@ final class LeaderCalls {
     }
   }
 
-  /// Resends the calls after a linearizable read. The read waits until the new leader has committed
-  /// an entry, and moves the work off the consensus lane.
+  /// Resends the calls after a linearizable read. The read delays them until the new leader has
+  /// committed an entry, because the leader would reject them before that. Waiting for the read
+  /// also moves the resending off the consensus lane.
   private void retry(List<Call<?>> calls) {
     var _ = reads.awaitReadIndex().whenComplete((_, _) -> calls.forEach(Call::send));
   }

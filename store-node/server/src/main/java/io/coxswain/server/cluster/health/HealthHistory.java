@@ -9,8 +9,8 @@ import io.coxswain.server.base.world.Clock;
 import java.util.List;
 import java.util.function.LongFunction;
 
-/// Adds the fields that depend on earlier checks to the result of a health check. Confined to the
-/// [HealthMonitor]'s lane.
+/// Completes the result of a health check with the fields that depend on earlier checks. Confined
+/// to the [HealthMonitor]'s lane.
 final class HealthHistory {
 
   /// How long a member stays unready after it was sick. Without this delay, readiness could flap

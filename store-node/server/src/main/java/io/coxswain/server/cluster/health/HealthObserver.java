@@ -56,8 +56,8 @@ final class HealthObserver {
             .setCommitStalled(
                 commit.update(proposed, status.commit(), nowMillis).stallMillis() >= 2 * deadline);
 
-    // If one link looks blocked, probe the MTU of all links, so that leadership does not move to a
-    // member whose link has the same fault.
+    // If one link looks blocked, probe the MTU of all links. Otherwise leadership could move to a
+    // member whose link has the same undetected fault.
     boolean probeNow = updateLinkTrackers(status.id(), activity, paused);
     Map<Long, HealthReport> reports = new TreeMap<>();
     links.forEach((id, link) -> {

@@ -22,7 +22,8 @@ final class LagMeter {
       lastReached = reachedIndex;
       progressMillis = nowMillis;
     }
-    // The target index can decrease, for example when a new leader truncates the log.
+    // Drop the samples that have been reached. Also drop those above the target index, which can
+    // decrease, for example when a new leader truncates the log.
     missing.removeIf(mark -> mark.index() <= reachedIndex || mark.index() > targetIndex);
     if (targetIndex <= reachedIndex) {
       return Lag.NONE;

@@ -63,8 +63,9 @@ final class MtuProbe {
       if (passed) {
         failures = 0;
       } else if (result == Result.LARGE_LOST || failures > 0) {
-        // Once a probe has failed, losing the small request also counts as a failure. That request
-        // then opens a new connection, whose TLS handshake can need full-size packets.
+        // Once a probe has failed, losing the small request also counts as a failure. After a
+        // failure that request opens a new connection, whose TLS handshake can need full-size
+        // packets.
         failures++;
       }
       dueMillis = nowMillis + (passed ? INTERVAL_MILLIS : deadlines.progressTimeout().toMillis());

@@ -9,9 +9,9 @@ import java.util.Map;
 /// The peer URLs of the other members. They come from this member's own member list, and from
 /// connecting peers whose list is newer.
 ///
-/// A member that was down for a long time may know none of the current members. Without the new
-/// leader's address it could not respond, and would never catch up. etcd learns callers' addresses
-/// too (`rafthttp`, header `X-PeerURLs`). Thread-safe.
+/// A member that was down for a long time may know none of the current members. If it did not learn
+/// the new leader's address from the leader's connection, it could not respond, and would never
+/// catch up. etcd learns callers' addresses too (`rafthttp`, header `X-PeerURLs`). Thread-safe.
 public final class AddressBook {
   /// The limit on addresses learned from callers, which exceeds any cluster's size. It bounds the
   /// connections caused by a caller that keeps changing its member ID.
@@ -50,7 +50,7 @@ public final class AddressBook {
       callers.put(id, new Caller(route.getMembershipIndex(), addresses));
       return !known;
     } catch (IllegalArgumentException _) {
-      return false; // Ignore an invalid URL, which leaves the peer no less reachable than before.
+      return false; // Ignore an invalid URL. The peer keeps any address that was known before.
     }
   }
 

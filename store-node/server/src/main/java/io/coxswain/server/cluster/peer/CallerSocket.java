@@ -32,8 +32,9 @@ final class CallerSocket implements ServerInterceptor {
           Optional.of(local.getAddress()));
     }
 
-    /// Returns the address that the caller reports, if a sidecar hides the socket's real address
-    /// and the reported one is a unicast address of another host.
+    /// Returns the address that the caller reports as its own, for use when a sidecar proxy hides
+    /// the socket's real source address. Returns empty if that source address is known, or if the
+    /// reported one is not a unicast address of another host.
     Optional<InetAddress> addressBehindSidecar(byte[] reportedAddress) {
       try {
         InetAddress caller = InetAddress.getByAddress(reportedAddress);

@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
 /// Dials the IP address from which a member has connected, as a fallback while the link to that
 /// member is down.
 ///
-/// After a pod restarts, DNS caches serve its old address, or none, for up to 30 s. This dial runs
-/// in parallel with the dial by name, because the address may belong to a NAT gateway. For the same
-/// reason, its failure proves nothing about the member. Runs on the link's event loop.
+/// After a pod restarts, DNS caches serve its old address, or none, for up to 30 s. The caller's
+/// address may belong to a NAT gateway instead of the member. So this dial does not replace the
+/// dial by name but runs in parallel with it, and its failure proves nothing about the member. Runs
+/// on the link's event loop.
 final class DialBack {
   /// The delay before dialing the caller's IP address. The dial by host name gets this head start,
   /// so that a second connection is rarely opened when DNS works. RFC 8305 suggests this value.

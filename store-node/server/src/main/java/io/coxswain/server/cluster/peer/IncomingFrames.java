@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 
 /// The server side of a connection that carries [Frames].
 ///
-/// After its first envelope, the connection moves to the event loop that sends for the same
-/// purpose, so that a response wakes no other thread. The client sends nothing more until it has
-/// the response to that envelope.
+/// After its first envelope, the connection moves to the event loop of this member's outgoing
+/// connections with the same [Purpose], so that sending a response wakes no other thread. Nothing
+/// arrives during the move, because the client waits for the response to that envelope.
 final class IncomingFrames extends SimpleChannelInboundHandler<Envelope>
     implements IncomingStream.Replies {
   private final Channel channel;

@@ -6,10 +6,10 @@ import io.grpc.Status;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Identity of a member process.
+/// The identity of a member process.
 ///
-/// @param clusterId uint64
-/// @param memberId uint64
+/// @param clusterId an unsigned 64-bit ID
+/// @param memberId an unsigned 64-bit ID
 /// @param bootId chosen randomly at each process start, to distinguish a restart from a reconnect
 /// @param level supplies the member's current feature level
 public record PeerIdentity(

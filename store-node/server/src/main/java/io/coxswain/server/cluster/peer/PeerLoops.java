@@ -12,9 +12,10 @@ import java.util.stream.Stream;
 /// The transport's event loops. Outgoing connections use one loop for heartbeats and votes, one for
 /// appends, and one for unary calls and snapshots.
 ///
-/// The purpose of an accepted connection is unknown until it sends data, so there are enough loops
-/// to give each its own in a five-member cluster. An unused loop starts no thread. A connection
-/// with plain frames then moves to the loop for its purpose.
+/// The purpose of an accepted connection is unknown until it sends data, so its loop cannot be
+/// chosen by purpose. Instead, there are enough loops for each accepted connection of a five-member
+/// cluster to have its own. An unused loop starts no thread. A connection with plain frames moves
+/// to the loop for its purpose once that is known.
 final class PeerLoops implements AutoCloseable {
   /// The number of loops for accepted connections. It covers four peers, each with connections for
   /// control, appends, unary calls and a snapshot.

@@ -64,8 +64,8 @@ final class PeerNameResolverProvider extends NameResolverProvider {
     return true;
   }
 
-  /// Lower than the priority of gRPC's resolver, which stays the default for targets without a
-  /// scheme.
+  /// Returns a priority below that of gRPC's resolver, which thus stays the default for targets
+  /// without a scheme.
   @Override
   protected int priority() {
     return 1;
@@ -82,8 +82,8 @@ final class PeerNameResolverProvider extends NameResolverProvider {
       this.blocking = blocking;
     }
 
-    /// Omits the port if `java.net.URI` does not recognize the host. gRPC would otherwise verify the
-    /// certificate against the host and port together.
+    /// Returns the host and port, or only the host if `java.net.URI` does not recognize it. gRPC
+    /// could not separate the two then, and would verify the certificate against `host:port`.
     @Override
     public String getServiceAuthority() {
       try {

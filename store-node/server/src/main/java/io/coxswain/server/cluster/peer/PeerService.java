@@ -147,8 +147,8 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     return refusal;
   }
 
-  /// Returns a rejection if the sender must not take part in this cluster. This may be the only way
-  /// in which a removed member learns of its removal.
+  /// Returns a rejection if the sender must not take part in this cluster. The rejection may be the
+  /// only way in which a removed member learns of its removal.
   Optional<Status> checkSender(Route route) {
     if (handler.isRemoved(route.getFromId())) {
       return Optional.of(Refusal.memberRemoved(route.getFromId()));

@@ -5,9 +5,9 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 /// Limits the byte rate of a stream by delaying each chunk according to the size of the previous
 /// one.
 final class RateLimiter {
-  /// How far the sender may catch up after falling behind its schedule. Without any catch-up, a
-  /// late timer would lower the rate. Without a limit, a burst would follow a stall of the
-  /// receiver.
+  /// How far the sender may fall behind its schedule and still make up for it by sending faster. If
+  /// it could not make up for any delay, a late timer would lower the rate. If it could make up for
+  /// every delay, a burst would follow a stall of the receiver.
   private static final long LATE_NANOS_MAX = 20_000_000L;
 
   private final long bytesPerSecond;

@@ -48,9 +48,10 @@ final class ReadBarrier extends ServerTransportFilter {
     }
   }
 
-  /// Runs `done` after the event loop has next read its sockets. Each iteration reads first, and
-  /// then runs queued tasks and due timers. A plain task could run before the next read, so the
-  /// task schedules `done` as a timer, which fires in the following iteration.
+  /// Runs `done` after the event loop has next read its sockets. Each iteration of the loop reads
+  /// first, and then runs queued tasks and due timers. Submitted as a plain task, `done` could run
+  /// before the next read. So this method submits a task that schedules `done` as a timer, which
+  /// fires in the following iteration.
   private static void runAfterPendingReads(EventExecutor loop, Runnable done) {
     try {
       loop.execute(() -> {

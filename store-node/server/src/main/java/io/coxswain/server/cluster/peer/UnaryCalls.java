@@ -104,8 +104,8 @@ final class UnaryCalls implements AutoCloseable {
     return reply
         .whenComplete((_, failure) -> {
           if (failure != null && !channel.equals(peer.requests()) && isTimeout(failure)) {
-            // Reconnect, because TCP's retransmission backoff would continue after the network
-            // recovers.
+            // Reconnect after a timeout, because the old connection would stay in TCP's
+            // retransmission backoff even after the network recovers.
             channel.enterIdle();
           }
         })

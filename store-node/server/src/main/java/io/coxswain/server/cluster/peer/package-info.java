@@ -7,8 +7,8 @@
 /// - A heartbeat or a vote never waits behind an append, a unary call or a snapshot: it has its own connection, and its own event loop at both ends.
 /// - Messages from another cluster or for another member are rejected.
 /// - Every buffer is bounded by count and by bytes.
-/// - Host names are resolved again for every connection attempt. If a name does not lead to a member that has connected to this one, the
-///   address of that connection is dialed too.
+/// - Host names are resolved again for every connection attempt. If a member has connected to this
+///   one but cannot be reached by its name, the source address of its connection is dialed too.
 ///
 /// Start reading at `PeerTransport`, then `Link`.
 @NullMarked

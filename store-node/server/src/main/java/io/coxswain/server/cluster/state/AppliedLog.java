@@ -40,8 +40,8 @@ public final class AppliedLog {
         .thenCompose(_ -> {
           AppliedState.Position applied = position();
           CompletableFuture<List<Entry>> entries = new CompletableFuture<>();
-          // This read cannot return a stale entry at an applied index. Each entry is queued for the
-          // WAL writer before it is applied, so the read is queued behind that write.
+          // This read cannot return an overwritten entry at an applied index. Each entry is queued
+          // for the WAL writer before it is applied, so the read is queued behind that write.
           if (from <= 0 || from > applied.index()) {
             entries.complete(List.of());
           } else if (!log.offer(new LogCommand.Copy(from, BYTES_MAX, entries::complete))) {

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 /// reports each outcome, and then completes the reads that wait for their index. It may block in
 /// the state store.
 public final class Applier implements Lane<ApplierEvent> {
-  /// Bounds on the entries that wait to be applied together.
+  /// The limits on the entries that are collected to be applied as one group.
   private static final int GROUP_ENTRIES_MAX = 1024;
 
   private static final long GROUP_BYTES_MAX = 4L << 20;

@@ -18,7 +18,7 @@ public sealed interface ApplierEvent {
   /// Starts replacing the state with a received snapshot. No entry is applied until that is done.
   record Install(SnapshotMeta meta) implements ApplierEvent {}
 
-  /// The snapshot's marker is durable in the WAL.
+  /// The WAL's record of the snapshot is durable, so the installation can continue.
   record InstallLogged(SnapshotMeta meta) implements ApplierEvent {}
 
   /// Discards a received snapshot that the Raft core has declined. This runs on the apply lane so

@@ -12,9 +12,10 @@ import org.slf4j.LoggerFactory;
 /// Verifies the leader's copy of a snapshot that the receiver rejected as corrupt. Either member's
 /// disk may be at fault, and only the sender can tell which.
 ///
-/// - If the leader's copy is corrupt, it can never catch up a lagging member, so it transfers
-///   leadership to the voter with the longest log. If there is no such voter, it stays leader,
-///   which is better than having none, and the next rejected snapshot repeats the check.
+/// - If the leader's copy is corrupt, the leader can never bring a lagging member up to date, so it
+///   transfers leadership to the voter with the longest log. If there is no such voter, it stays
+///   leader, which is better than having no leader. The next rejected snapshot then repeats the
+///   check.
 /// - If the copy is intact, the receiver's disk is at fault and the leader stays. Otherwise that
 ///   receiver would cause endless leader transfers.
 ///

@@ -17,9 +17,9 @@ public final class IncomingSnapshots {
   private final StateDirectory stateDirectory;
   private final SnapshotCheck check;
 
-  /// A reference count for each snapshot directory, by snapshot index. It counts the snapshots that
-  /// were offered to the Raft core and not declined, because those with the same index share one
-  /// directory.
+  /// A reference count for each snapshot directory, by snapshot index. Each snapshot that was
+  /// offered to the Raft core and not declined holds one reference. The count is needed because
+  /// snapshots with the same index share one directory.
   private final Multiset<Long> offers = HashMultiset.create();
 
   public IncomingSnapshots(StateDirectory stateDirectory, SnapshotCheck check) {
@@ -67,8 +67,8 @@ public final class IncomingSnapshots {
   private synchronized void moveIntoStateDirectory(String directory, long index)
       throws IOException {
     if (!offers.contains(index) && stateDirectory.hasSnapshot(index)) {
-      // A snapshot directory without references is the one that this member started from. Add an
-      // extra reference, so that declining the new snapshot does not delete it.
+      // If the directory for this index exists but has no references, the member started from it.
+      // Add an extra reference, so that declining the new snapshot does not delete that directory.
       offers.add(index);
     }
     stateDirectory.adoptSnapshot(directory, index);

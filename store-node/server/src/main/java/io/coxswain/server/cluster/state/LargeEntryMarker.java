@@ -16,8 +16,9 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Records in the file `member/applying` which large entry is being applied, because a process that
-/// runs out of memory cannot report anything (decision 084).
+/// Records in the file `member/applying` which large entry is being applied (decision 084). A
+/// process that runs out of memory cannot report anything, so this file is how the next start
+/// learns of the entry.
 ///
 /// The next start applies that entry alone, before it serves clients or peers. If the process
 /// crashes again, later starts log `APPLY_FAILED` just before they retry.

@@ -8,11 +8,11 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Keeps the Raft log entries that a follower needs after the snapshot that it is receiving.
-/// Otherwise, a transfer that outlasts `--snapshot-count` writes would require another snapshot,
-/// for as long as the writes continue. Thread-safe.
+/// Otherwise, a follower whose transfer outlasts `--snapshot-count` writes would need another
+/// snapshot at once, and would never catch up while the writes continue. Thread-safe.
 ///
-/// A hold ends when the transfer fails, when the follower has been sent all committed entries, or
-/// when no append is sent to it within a timeout.
+/// The entries are released when the transfer fails, when the follower has been sent all committed
+/// entries, or when no append is sent to it within a timeout.
 public final class LogRetentionHolds {
   private final Clock clock;
   private final Deadlines deadlines;

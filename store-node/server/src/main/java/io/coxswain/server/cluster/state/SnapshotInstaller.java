@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
 /// A crash leaves either the old state with the old WAL, or a WAL that records the snapshot. In the
 /// second case, the next start completes the installation ([StateDirectory#recoverCurrent(long)]).
 ///
-/// Consensus accepts no entries until it is notified, so the member exits if a lane rejects a step.
+/// Consensus accepts no entries until step 3. If a lane's mailbox rejects a step, the installation
+/// could never finish, so the member exits.
 public final class SnapshotInstaller {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotInstaller.class);
 

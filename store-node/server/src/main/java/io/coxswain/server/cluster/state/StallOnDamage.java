@@ -6,9 +6,10 @@ import java.io.UncheckedIOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Stops the apply lane, and not the process, at an entry that needs a damaged record. The entry
-/// cannot be skipped. But the member's vote, its WAL and its serializable reads may still be needed,
-/// and `DamageMonitor` decides whether they are.
+/// Stops the apply lane, but not the process, when an entry needs a corrupt record of the state
+/// store. The entry cannot be skipped, but the cluster may still need this member's vote, its WAL
+/// and its serializable reads. `DamageMonitor` decides whether the member keeps running for that
+/// purpose.
 public final class StallOnDamage<E> implements Lane<E> {
   private static final Logger LOG = LoggerFactory.getLogger(StallOnDamage.class);
 

@@ -45,8 +45,8 @@ public final class StateDirectory {
   /// @param walSnapshotIndex the index of the snapshot after which the WAL continues
   public String recoverCurrent(long walSnapshotIndex) throws IOException {
     disk.createDirectories(DataLayout.STATE);
-    disk.syncDirectory(
-        DataLayout.MEMBER); // Otherwise a crash after WAL truncation could lose the state store.
+    // Without this fsync, a crash after WAL truncation could lose the state.
+    disk.syncDirectory(DataLayout.MEMBER);
     if (walSnapshotIndex > 0 && disk.exists(directoryOf(walSnapshotIndex))) {
       finishInstall(walSnapshotIndex);
     }

@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
 public final class StateFlusher implements Lane<StateFlusher.Task> {
   private static final Logger LOG = LoggerFactory.getLogger(StateFlusher.class);
 
-  /// The WAL is retained for a follower only while this many bytes, or a quarter of the disk, are
-  /// free.
+  /// The free disk space that is needed to retain WAL entries for a follower that is receiving a
+  /// snapshot. A quarter of the disk is enough if that is less.
   private static final long HOLD_FREE_BYTES = 2L << 30;
 
   private final ReservedDisk disk;
@@ -83,8 +83,8 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
   }
 
   /// Flushes the state and releases the WAL up to the index that was applied when the flush was
-  /// requested. The flush is postponed if disk space is short, because RocksDB rejects all writes
-  /// after a failed flush and the member would exit.
+  /// requested. The flush is postponed if disk space is short, because after a failed flush RocksDB
+  /// rejects all writes, and the member would have to exit.
   private void flush(AppliedMetadata metadata) {
     long heldAfter;
     try {
@@ -133,8 +133,8 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
   private void compactFiles() {
     try {
       long before = state.bytesOnDisk();
-      // Skip the compaction if it would reclaim less than 1 %, as when it was requested during the
-      // previous one.
+      // Skip the compaction if it would reclaim less than 1 % of the files. That happens when it
+      // was requested while the previous compaction was running.
       boolean done = state.deletedBytes() < before / 100;
       if (!done && disk.hasSpaceFor(state.unflushedBytes())) {
         state.compactFiles();

@@ -58,7 +58,8 @@ public final class Checksums {
   }
 
   /// Computes the checksum of the serialized message. Protobuf writes fields in numeric order and
-  /// unknown fields last, so versions agree as long as new fields get higher numbers.
+  /// unknown fields last, so different releases compute the same checksum as long as new fields get
+  /// higher numbers.
   private static int of(MessageLite message) {
     CRC32C checksum = new CRC32C();
     try {

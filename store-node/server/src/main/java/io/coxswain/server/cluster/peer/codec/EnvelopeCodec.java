@@ -20,7 +20,8 @@ import java.util.zip.CRC32C;
 
 /// Serializes an envelope once, and appends the checksum of those bytes as the last field.
 ///
-/// Older members check it by serializing the parsed envelope again, which gives the same bytes (see [Checksums]).
+/// Older members verify the checksum by serializing the parsed envelope again, which gives the same
+/// bytes (see [Checksums]).
 public final class EnvelopeCodec {
   /// The encoded size of the checksum field, including its tag.
   public static final int CHECKSUM_BYTES = 1 + Integer.BYTES;

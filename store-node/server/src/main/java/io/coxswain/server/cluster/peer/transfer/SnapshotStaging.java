@@ -14,8 +14,8 @@ import java.util.Map;
 /// A retained file may be torn, damaged or another leader's. It is reused only if the sender confirms the digest of its content.
 /// Not thread-safe, and no transfer may be writing during a call.
 public final class SnapshotStaging {
-  /// The total file size in one page of the listing. It bounds the time that each side needs to
-  /// hash a page.
+  /// The total file size in one page of the listing of retained files. It bounds the time that each
+  /// side needs to hash the files of a page.
   private static final long PAGE_BYTES = 64L << 20;
 
   private static final int PAGE_FILES = 1000;
@@ -112,8 +112,8 @@ public final class SnapshotStaging {
     return new Prepared(directory, reused);
   }
 
-  /// Makes the changes of [#prepare] durable. Otherwise a crash could undo the rename of a
-  /// directory that later becomes the state.
+  /// Makes the changes of [#prepare] durable. The transfer's directory later becomes the state
+  /// directory, so a crash must not undo its rename.
   void sync() throws IOException {
     disk.syncDirectory(root);
   }
