@@ -56,8 +56,8 @@ public final class AlarmStore {
   /// is idempotent. Deactivating an inactive alarm returns an empty response.
   AlarmResponse apply(AlarmRequest request, StateStore.Batch batch) {
     if (request.getAlarm() == AlarmType.UNRECOGNIZED) {
-      return AlarmResponse
-          .getDefaultInstance(); // Ignore unknown alarm types; activating one crashes etcd.
+      // Ignore unknown alarm types. In etcd, activating one crashes the member.
+      return AlarmResponse.getDefaultInstance();
     }
     List<AlarmMember> result = new ArrayList<>();
     AlarmMember requested = newAlarm(request.getMemberID(), request.getAlarm());

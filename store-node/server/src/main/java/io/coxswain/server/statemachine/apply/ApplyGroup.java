@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Collects the writes and revisions of the entries that are applied together. This class is the
-/// only bound on their memory: it counts the bytes that the entries change and read (decision 084).
+/// Collects the writes and revisions of the entries that are applied together. It bounds their
+/// memory by counting the bytes that the entries change and read, and nothing else limits that
+/// memory (decision 084).
 ///
 /// A group is usually one write batch. If an entry changes much more data than its own size,
 /// [#undoableBatch()] is written early, in chunks. [#batch()] is always written last, with the applied
@@ -62,8 +63,8 @@ final class ApplyGroup implements AutoCloseable {
   }
 
   /// Returns the batch for writes that crash recovery can undo, and that may therefore be written
-  /// early. They take effect before those of [#batch()]. Each chunk replaces this batch, so do not
-  /// keep a reference.
+  /// before the applied index. These writes take effect before those of [#batch()]. Do not keep a
+  /// reference to the batch, because it is replaced whenever a chunk is written.
   StateStore.Batch undoableBatch() {
     StateStore.Batch open = undoableBatch;
     if (open == null) {
@@ -130,7 +131,8 @@ final class ApplyGroup implements AutoCloseable {
     return chunked || bytes >= BYTES_MAX;
   }
 
-  /// Whether a revision was in the store before the group began.
+  /// Whether `revision` precedes this group's first change, and so was already in the store when
+  /// the group began.
   boolean startsAfter(long revision) {
     return revision < firstRevision;
   }

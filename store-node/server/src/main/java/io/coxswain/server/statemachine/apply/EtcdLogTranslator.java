@@ -161,7 +161,9 @@ public final class EtcdLogTranslator {
               .setHeader(UNCHECKED)
               .getLeaseGrantBuilder()
               .setTTL(Math.max(grant.getTTL(), ttlSecondsMin));
-      // etcd skips the check of the auth revision for root, and lets anybody revoke an empty lease.
+      // etcd does not check the auth revision of root, so skip authorization for root. etcd also
+      // lets anybody revoke a lease without keys, so treat an anonymous caller as a user without
+      // permissions.
       case Command.RevokeLease _ -> {
         if (isRoot(decoded.caller())) {
           known.setHeader(UNCHECKED);

@@ -36,8 +36,8 @@ final class ForeignRequests {
   /// Whether a command can delete an unbounded number of keys.
   ///
   /// Such a command must be alone in its log entry, because a large deletion is written in chunks.
-  /// A member of release 0.3 would store the entry's earlier commands together with the first
-  /// chunk, and apply them a second time after a crash.
+  /// If other commands preceded it in the entry, a member of release 0.3 would store their effects
+  /// with the first chunk, and would apply them a second time after a crash.
   static boolean mayDeleteMany(Command command) {
     return switch (command) {
       case Command.RevokeLease _ -> true;

@@ -124,10 +124,10 @@ final class KeyCommands {
   private void updateLeaseAttachments(List<Change> changes, ApplyGroup group) {
     for (Change change : changes) {
       long lease = change.isDelete() ? 0 : change.keyValue().getLease();
-      // A deletion can detach any number of keys from leases, so it uses the undoable batch, which
-      // is written in chunks. The exception is a key that was attached in this group, because crash
-      // recovery can restore only attachments that were already stored.
-      // Other lease changes need no chunks, because their requests list every affected key.
+      // A deletion can detach any number of keys from leases, so those writes go to the undoable
+      // batch, which is written in chunks. A key that was attached earlier in this group is an
+      // exception, because crash recovery can restore only attachments that were already stored. A
+      // put needs no chunks, because it changes the attachment of only one key.
       boolean undoable = change.isDelete() && group.startsAfter(change.previousModRevision());
       StateStore.Batch batch = undoable ? group.undoableBatch() : group.batch();
       leases.moveKey(batch, change.keyValue().getKey(), change.previousLease(), lease);

@@ -14,8 +14,8 @@ import io.coxswain.server.statemachine.lease.LeaseStore;
 /// Applies lease grants, revocations and checkpoints. Source: etcd `server/lease/lessor.go`.
 final class LeaseCommands {
 
-  /// The election timeout from which the minimum TTL is derived until the cluster has replicated
-  /// its timeouts. etcd's default is used because `--election-timeout` can differ between members.
+  /// The election timeout that determines the minimum TTL until the cluster has replicated its
+  /// timeouts. etcd's default is used because `--election-timeout` can differ between members.
   private static final long DEFAULT_ELECTION_NANOS = 1_000_000_000L;
 
   private static final long NANOS = 1_000_000_000L;

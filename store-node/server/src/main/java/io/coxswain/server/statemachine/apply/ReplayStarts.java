@@ -13,9 +13,9 @@ import java.io.IOException;
 import java.util.List;
 
 /// Saves and restores the state that is needed to replay the Raft log on top of a snapshot. A plain
-/// restore drops this state, but it affects later entries: alarms and the cluster role reject
-/// writes, and the timing sets the minimum lease TTL. The tenants are included because etcd's
-/// snapshot format has no other place for them.
+/// restore drops this state. A replay needs it because it affects the results of later entries:
+/// alarms and the cluster role reject writes, and the timing sets the minimum lease TTL. The
+/// tenants are included because etcd's snapshot format has no other place for them.
 public final class ReplayStarts {
   private ReplayStarts() {}
 

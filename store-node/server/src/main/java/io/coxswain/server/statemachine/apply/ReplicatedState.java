@@ -51,9 +51,10 @@ import org.jspecify.annotations.Nullable;
 /// state may be ahead of the store. A restart resumes after the applied index of the last flushed
 /// batch, so each entry takes effect exactly once.
 public final class ReplicatedState implements StateMachine {
-  /// The minimum number of records that compaction scans with each applied group of entries. It
-  /// scans two more per change in the group, to outpace the writes. The minimum is small because
-  /// each record delays the group's clients by about 5 us.
+  /// The minimum number of records that compaction scans with each applied group of entries.
+  /// Compaction scans two more records for each change in the group, so that it outpaces the
+  /// writes. The minimum is small because each record delays the responses to the group's clients
+  /// by about 5 us.
   private static final int COMPACTION_RECORDS_MIN = 20;
 
   /// The number of records that one compaction step scans while the applier is idle. A request that
@@ -79,8 +80,8 @@ public final class ReplicatedState implements StateMachine {
   private volatile AppliedMetadata appliedMetadata;
   private volatile String clusterVersion;
 
-  /// The role is published together with the data, so that a read that sees a promotion also sees
-  /// all data written before it.
+  /// The cluster's role. It is published together with the data, so that a read that sees a
+  /// promotion also sees all data written before it.
   private volatile ClusterRole role;
 
   /// The metadata including unpublished entries. Equals [#appliedMetadata] between groups.
@@ -327,7 +328,8 @@ public final class ReplicatedState implements StateMachine {
     };
   }
 
-  /// As in etcd's metrics, a `COMPACTED` error does not count as a failure.
+  /// Whether the metrics count a result as a success. As in etcd, a `COMPACTED` error counts as a
+  /// success.
   private static boolean isSuccess(Result result) {
     return switch (result) {
       case Result.Done _ -> true;
@@ -381,7 +383,8 @@ public final class ReplicatedState implements StateMachine {
   /// Returns the log position of the entry that is being applied.
   private LogPosition currentLogPosition(ApplyGroup group) {
     Timing timing = working.timing().current();
-    // Omit the election timeout in epoch 0, in which each member takes it from its own flags.
+    // Omit the election timeout in timing epoch 0, because each member then takes it from its own
+    // flags.
     return LogPosition.newBuilder()
         .setIncarnation(working.features().incarnation())
         .setIndex(group.index())

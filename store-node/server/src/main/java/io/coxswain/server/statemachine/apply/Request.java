@@ -25,8 +25,8 @@ import java.util.Set;
 /// @param requestId the ID of the call on the proposing member
 /// @param caller the caller to authorize
 record Request(long proposer, long requestId, Caller caller, Command command) {
-  /// The protobuf recursion limit. gRPC accepts 100 levels of nesting and an entry adds another, so
-  /// the default is too low to decode every entry in the log.
+  /// The protobuf recursion limit. The default of 100 is too low, because gRPC accepts requests
+  /// with 100 levels of nesting, and the log entry that wraps a request adds another.
   private static final int DEPTH_MAX = 1000;
 
   private static final Set<RequestKind> AUTH_CHANGES =

@@ -113,8 +113,8 @@ public final class StandbyChanges {
   }
 
   /// Whether an entry of the primary needs a Raft entry of its own on the standby. A tenant change
-  /// does, because applying it writes the pending batch, which must not hold a partly applied Raft
-  /// entry. For deletions, see [ForeignRequests#mayDeleteMany].
+  /// does: applying it first writes all pending changes to the store, and those must not include
+  /// only a part of a Raft entry. For deletions, see [ForeignRequests#mayDeleteMany].
   private static boolean needsOwnEntry(PrimaryEntry entry) {
     return entry instanceof PrimaryEntry.Change(Request request)
         && (request.command() instanceof Command.ChangeTenants

@@ -209,7 +209,8 @@ public final class StandbyGate implements Executor {
       return;
     }
     for (PrimaryEntry entry : entries) {
-      // Stop replaying once the primary was demoted, because it rejected all later writes.
+      // Stop replaying once the primary's demotion has been replayed, because the primary rejected
+      // all later writes.
       if (state.getSuccessor() != 0) {
         break;
       }

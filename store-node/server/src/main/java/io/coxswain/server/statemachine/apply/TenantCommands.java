@@ -81,8 +81,9 @@ final class TenantCommands {
   /// Returns the user to store as a new lease's owner, or an empty string for none. The owner lets
   /// the lease count toward a tenant, even one that is created later.
   ///
-  /// Owners are stored from feature level 2 on. They are also stored whenever tenants exist,
-  /// because a restored cluster has tenants before its leader has raised the level again.
+  /// Owners are stored from feature level 2 on. They are also stored at a lower level if tenants
+  /// exist. That happens in a restored cluster, which has its tenants before its leader has raised
+  /// the level again.
   String ownerOfLease(FeatureLevel level, ApplyGroup group) {
     String user = group.caller().user();
     boolean storesOwners = !level.isBelow(FeatureLevel.TWO) || hasTenants();

@@ -59,8 +59,8 @@ public final class AccessRules {
   private final LongFunction<NavigableSet<ByteString>> keysOfLease;
   private final long txnNanosMax;
 
-  /// Creates the rules for applying log entries. They do not limit the cost of authorization,
-  /// because members of every version must reach the same result.
+  /// Creates the rules for applying log entries. These rules never reject a request for the time
+  /// that authorizing it takes, because members of every version must reach the same result.
   public AccessRules(AuthReads auth, LongFunction<NavigableSet<ByteString>> keysOfLease) {
     this(auth, keysOfLease, Long.MAX_VALUE);
   }
@@ -210,15 +210,16 @@ public final class AccessRules {
     }
   }
 
-  /// Requires a permission on every key of a lease. It looks at one key in each permitted range and skips the rest of that range, so a
-  /// lease under one prefix takes one lookup whatever its size.
+  /// Requires a permission on every key of a lease. It checks one key in each permitted range and
+  /// skips the lease's other keys in that range. A lease whose keys are all in one permitted range
+  /// thus takes one lookup, however many keys it has.
   ///
   /// @return the estimated cost in nanoseconds
   private long authorizeLeaseKeys(
       Caller caller, long lease, Function<Permissions, KeyRangeSet> permitted) {
     NavigableSet<ByteString> keys = keysOfLease.apply(lease);
-    // A lease without keys passes even with a stale auth revision. All members must agree on this,
-    // because it decides the result of log entries.
+    // A lease without keys passes even if the caller's auth revision is stale. Do not change this:
+    // it decides the result of log entries, so all members must agree on it.
     if (keys.isEmpty()) {
       return 0;
     }

@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
 /// connections of each address. When the queue is full, it picks the address and then the
 /// connection with the most queued calls, and rejects that connection's newest call. Thread-safe.
 ///
-/// Pacing delays only connections that have sent a wrong password. It cannot select them by user,
-/// because all clients are anonymous until they have logged in.
+/// CPU pacing delays only connections that have sent a wrong password. It cannot tell callers apart
+/// by user, because all clients are anonymous until they have logged in.
 final class HashQueue {
-  /// The queue limit is high because etcd's client logs in for each watch, and abandons a watch
-  /// whose login is rejected.
+  /// The maximum number of queued calls. It is high because etcd's client logs in for each watch,
+  /// and abandons a watch whose login is rejected.
   static final int WAITING_MAX = 1000;
 
   private final Executor executor;

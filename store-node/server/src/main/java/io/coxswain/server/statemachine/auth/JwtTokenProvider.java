@@ -18,8 +18,8 @@ import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.lang.JoseException;
 
 /// Issues and verifies JWTs. A token contains its user name, so any member can verify it regardless
-/// of the issuer. Tokens cannot be revoked individually, but after any change of users or roles
-/// their auth revision is too old for key access.
+/// of the issuer. Tokens cannot be revoked individually. But each contains the auth revision, so
+/// any change of users or roles ends key access for all earlier tokens.
 ///
 /// Source: etcd `server/auth/jwt.go`; RFC 7519.
 public final class JwtTokenProvider implements TokenProvider {
@@ -73,8 +73,8 @@ public final class JwtTokenProvider implements TokenProvider {
         && now >= start.doubleValue() * MILLIS;
   }
 
-  /// Rejects invalid base64url. The JOSE library ignores trailing garbage, so one token would
-  /// otherwise have many valid spellings.
+  /// Rejects a token that is not valid base64url. The JOSE library ignores trailing garbage, so
+  /// many different strings would otherwise be accepted as the same token.
   private static void requireStrictBase64(String token) {
     try {
       for (String part : token.split("\\.", -1)) {

@@ -31,7 +31,8 @@ public final class SimpleTokenProvider implements TokenProvider {
   }
 
   /// Returns the caller that a token identifies. The auth revision is read before the token is
-  /// looked up, so if a concurrent change invalidates the token, the caller has a stale revision.
+  /// looked up. If a concurrent change invalidates the token, the returned caller therefore has a
+  /// stale auth revision.
   @Override
   public Caller callerOf(String token, AuthReads auth) {
     long revision = auth.revision();

@@ -55,7 +55,7 @@ public final class StoredAuth {
 
   /// Revokes all roles from all users, and recreates `root` as a certificate-only user.
   ///
-  /// @return the name and former roles of each other user who had a role
+  /// @return the name and former roles of each user other than `root` who had a role
   public List<String> lockOutUsers(StateStore.Batch batch, boolean authEnabled) {
     List<String> locked = new ArrayList<>();
     for (User user : List.copyOf(users())) {

@@ -47,8 +47,8 @@ final class VerifiedPasswordCache {
   }
 
   /// Checks a password before the caller has waited in the hash queue. A wrong password evicts the
-  /// entry, and only a bcrypt run restores it. Otherwise an attacker could test guesses at no cost,
-  /// by cancelling every login that does not succeed at once.
+  /// entry, and only a bcrypt run restores it. Otherwise an attacker could test guesses against the
+  /// cache without waiting for bcrypt, by cancelling every login that does not succeed at once.
   boolean matchesOrEvict(String hash, byte[] password) {
     byte[] digest = digest(hash, password);
     synchronized (byHash) {

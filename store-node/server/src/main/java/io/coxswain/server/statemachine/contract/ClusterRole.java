@@ -3,8 +3,9 @@ package io.coxswain.server.statemachine.contract;
 import io.coxswain.api.error.WireError;
 import io.coxswain.server.base.fault.RequestFailed;
 
-/// Whether the cluster is the source of truth for its data. In every role except `PRIMARY`, it
-/// rejects writes, linearizable reads and keep-alives, and its leases do not expire.
+/// The cluster's role, which says whether it is the source of truth for its data. In every role
+/// except `PRIMARY`, the cluster rejects writes, linearizable reads and keep-alives, and its leases
+/// do not expire.
 public enum ClusterRole {
   PRIMARY(""),
   IMPORTING(

@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/// Writes lease checkpoints (remaining TTLs) to the Raft log, so that an abandoned lease expires
-/// even if no leader lasts as long as its TTL. The leader writes them while leader changes are
-/// frequent, and always with etcd's feature gate `LeaseCheckpoint`. Confined to the lessor's lane.
+/// Writes lease checkpoints (remaining TTLs) to the Raft log. Without them, a new leader resets
+/// every lease to its full TTL. With frequent leader changes, an abandoned lease would then never
+/// expire. The leader writes checkpoints while leader changes are frequent, and all the time if
+/// etcd's feature gate `LeaseCheckpoint` is on. Confined to the lessor's lane.
 ///
 /// Invariant: a renewal is acknowledged only after every earlier checkpoint of its lease has been
 /// cleared in the Raft log.
@@ -20,8 +21,8 @@ final class Checkpoints {
   /// The interval between checkpoint rounds when the feature gate is on.
   static final long ROUND_NANOS = 30_000_000_000L;
 
-  /// With the feature gate, a lease is checkpointed once a leader change would extend it by this
-  /// many seconds. Leases that are renewed more often than this need no log entries.
+  /// With the feature gate on, a lease is checkpointed once it would gain this many seconds from a
+  /// leader change. A lease that is renewed at shorter intervals never needs a checkpoint.
   static final long SURPLUS_SECONDS_MIN = 60;
 
   private static final long NANOS = 1_000_000_000L;
@@ -29,9 +30,9 @@ final class Checkpoints {
   /// Limits checkpointing to 1000 leases per second while leadership is unstable.
   private static final long NANOS_PER_LEASE = 1_000_000;
 
-  /// While leadership is unstable, the interval between checkpoint rounds is the term's age divided
-  /// by this number. At a leader change, at most the last fifth of the term is then missing from
-  /// the checkpoints.
+  /// While leadership is unstable, the interval between checkpoint rounds is the time since the
+  /// election divided by this number. At a leader change, the checkpoints are then out of date by
+  /// at most a fifth of the term's duration.
   private static final int ROUNDS_PER_TERM = 4;
 
   /// Leadership counts as stable again once the current term is this many times as long as recent
@@ -44,7 +45,7 @@ final class Checkpoints {
   private final boolean enabled;
 
   /// The leases that may have a checkpoint from this leader or an earlier one. A lease is removed
-  /// when clearing its checkpoint is proposed. The map is keyed by ID, because an in-flight
+  /// when the leader proposes to clear its checkpoint. The map is keyed by ID, because an in-flight
   /// checkpoint also applies to a later lease with the same ID.
   private final Map<Long, Lease> checkpointed = new HashMap<>();
 
@@ -65,9 +66,10 @@ final class Checkpoints {
     if (remaining == 0) {
       return lease.ttlSeconds();
     }
-    // The checkpoint may belong to an earlier lease with the same ID, so the lease keeps at least
-    // its TTL minus its age. The LeaseCheckpoint feature gate drops this safeguard, so that a
-    // restarted member, which does not know the lease's age, can also use the checkpoint.
+    // The checkpoint may belong to an earlier lease with the same ID, so give the lease at least
+    // its TTL minus its age. Skip this safeguard if the LeaseCheckpoint feature gate is on. A
+    // restarted member does not know the lease's age, so the safeguard would make it ignore the
+    // checkpoint.
     long unexpired = enabled ? 0 : lease.ttlSeconds() - lease.ageNanos(clock.nanoTime()) / NANOS;
     return Math.min(Math.max(remaining, unexpired), lease.ttlSeconds());
   }
@@ -89,7 +91,7 @@ final class Checkpoints {
     roundAtNanos = Long.MAX_VALUE;
   }
 
-  /// When to call [#proposeIfDue] next; `Long.MAX_VALUE` = never.
+  /// When to call [#proposeIfDue] next, or `Long.MAX_VALUE` for never.
   long nextDeadlineNanos() {
     return roundAtNanos;
   }

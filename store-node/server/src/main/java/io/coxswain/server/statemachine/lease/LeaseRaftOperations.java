@@ -11,13 +11,14 @@ public interface LeaseRaftOperations {
   /// quorum has confirmed this leader after the call, and all entries committed before the call are
   /// applied. It fails with `RequestFailed`.
   ///
-  /// Without this check, a leader that was paused could renew leases that its successor has revoked
-  /// (etcd #15247).
+  /// Without this check, a deposed leader that was paused could renew leases that its successor has
+  /// revoked (etcd #15247).
   CompletableFuture<Void> confirmLeadership();
 
   /// Proposes one `LeaseRevokeRequest` per lease. The proposals are dropped unless this member
-  /// leads `term`. They are never forwarded, because a new leader has extended the leases. There is
-  /// no result: the caller retries for leases that still exist later.
+  /// leads `term`. They are never forwarded, because a new leader extends all leases, so they may
+  /// be alive again. No result is returned: the caller proposes a revocation again if the lease
+  /// still exists later.
   void proposeRevocations(long term, List<Long> leaseIds);
 
   /// Proposes checkpoints, under the same rules as [#proposeRevocations].

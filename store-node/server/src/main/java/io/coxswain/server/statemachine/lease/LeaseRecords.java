@@ -18,8 +18,9 @@ import java.util.Optional;
 public final class LeaseRecords {
   private static final byte[] EMPTY = new byte[0];
 
-  /// Attachments beyond this number are removed with one range deletion. A range deletion slows
-  /// later reads slightly, but many single deletions use much memory.
+  /// A lease with more attached keys than this has its attachment records removed with one range
+  /// deletion. A range deletion slows later reads slightly, but many single deletions use much
+  /// memory.
   private static final int DELETED_SINGLY_MAX = 1000;
 
   private static final int DELETED_SINGLY_BYTES_MAX = 1 << 20;

@@ -24,10 +24,10 @@ import java.util.stream.Stream;
 /// TTL and proposes the revocation of expired ones. On other members it is idle.
 ///
 /// If a keep-alive returns TTL t, the lease is guaranteed to last t seconds from the request, even
-/// across leader changes. To ensure this, a renewal is acknowledged only after a ReadIndex round
-/// that started after it has confirmed leadership. Any later leader is elected after that, and
-/// resets the lease to its full TTL or to its checkpoint ([Checkpoints]). It adds one election
-/// timeout for the time in which clients could not renew.
+/// across leader changes. To ensure this, each renewal is acknowledged only after a new ReadIndex
+/// round has confirmed this member's leadership. Any later leader is thus elected after the renewal
+/// arrived, and resets the lease to its full TTL or to its checkpoint ([Checkpoints]). That leader
+/// also adds one election timeout, for the time in which clients could not renew.
 public final class Lessor implements Lane<Lessor.Event> {
 
   /// A message in the lessor's mailbox.
@@ -168,8 +168,8 @@ public final class Lessor implements Lane<Lessor.Event> {
       CompletableFuture<Void> round =
           checkpoints.clear(leasesToRenew(inRound)).thenCompose(_ -> authority.confirmLeadership());
       rounds.add(new Round(inRound, round));
-      // `rounds` must hold `round` itself, not the future that whenComplete returns. That future
-      // completes only after wake(), so the woken lane could find it incomplete.
+      // `rounds` must hold `round` itself, not the future that whenComplete returns. That second
+      // future completes only after wake() has run, so the woken lane could find it incomplete.
       var _ = round.whenComplete((_, _) -> wake());
     }
   }

@@ -4,8 +4,9 @@
 ///
 /// - Only the leader decides that a lease has expired, by its monotonic clock.
 /// - Revocation is deterministic: keys are deleted in sorted order.
-/// - A leader change never shortens a TTL that a client was given. As in etcd, a new leader resets every lease to its full TTL, unless it has a
-///   checkpoint. Leaders write those while they change often, and under the feature gate LeaseCheckpoint (`Checkpoints`).
+/// - A leader change never shortens a TTL that a client was given. As in etcd, a new leader resets
+///   every lease to its full TTL, unless it has a checkpoint. Checkpoints are written while leader
+///   changes are frequent, or if the feature gate LeaseCheckpoint is on (`Checkpoints`).
 ///
 /// Start reading at `LeaseStore`, then `Lessor`.
 @NullMarked

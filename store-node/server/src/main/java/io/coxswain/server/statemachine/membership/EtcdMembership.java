@@ -40,8 +40,8 @@ public final class EtcdMembership {
 
   /// Corrects the member list from etcd's database to match the Raft configuration. In etcd 3.5,
   /// the stored list can contain removed members, and can show promoted members as learners. Up to
-  /// early releases of 3.6, it shows a learner as a voter once the learner's peer URLs have
-  /// changed.
+  /// early releases of 3.6, the list also shows a learner as a voter once the learner's peer URLs
+  /// have changed.
   ///
   /// @param snapshot the membership at the WAL's last snapshot record
   /// @param changes the applied changes after that record, of which etcd may have rejected some

@@ -89,7 +89,7 @@ public record MemberList(long index, List<Member> members, Set<Long> removedIds)
     return members.stream().anyMatch(member -> member.id() == memberId);
   }
 
-  /// Whether an id was a member and was removed.
+  /// Whether a member with this ID was removed from the cluster.
   public boolean isRemoved(long memberId) {
     return removedIds.contains(memberId);
   }

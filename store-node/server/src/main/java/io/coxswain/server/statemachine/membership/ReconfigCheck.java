@@ -21,7 +21,7 @@ import java.util.Set;
 /// `mayRemoveMember` and `mayPromote` in `server/etcdserver/server.go`). In addition, a removal or
 /// promotion must leave a healthy quorum of the new configuration, and a removal must not leave only tie-breakers.
 public final class ReconfigCheck {
-  /// How long a connection must have held to count as healthy (etcd's `HealthInterval`).
+  /// How long a member must have been connected to count as healthy (etcd's `HealthInterval`).
   public static final int HEALTHY_SECONDS = 5;
 
   /// A learner may be promoted when it holds this share of the leader's log (etcd's `readyPercent`).
@@ -163,8 +163,9 @@ public final class ReconfigCheck {
                 .encode()));
   }
 
-  /// Whether the voter is healthy and all other voters are tie-breakers. An unhealthy voter is
-  /// exempt, because it serves no clients and must be removed before it can be replaced.
+  /// Whether the voter is the last one that serves clients: it is healthy, and all other voters are
+  /// tie-breakers. An unhealthy voter does not count, because it serves no clients and must be
+  /// removed before it can be replaced.
   private boolean isLastToServeClients(Member voter, List<Member> others) {
     return !voter.isTieBreaker()
         && isHealthy(voter.id())

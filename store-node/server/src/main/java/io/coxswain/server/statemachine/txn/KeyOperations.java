@@ -18,8 +18,8 @@ import io.coxswain.server.storage.mvcc.WriteTxn;
 import java.util.Optional;
 
 /// Validates and executes puts, deletes and ranges in a write transaction, for single requests and
-/// for the operations of a `Txn`. Validation is a separate step, because nothing may fail once a
-/// transaction has made a change (etcd #18667).
+/// for the operations of a `Txn`. Validation is a separate step because there is no rollback:
+/// nothing may fail once a transaction has made a change (etcd #18667).
 ///
 /// Source: etcd `server/etcdserver/txn/{put,range,delete}.go`.
 public final class KeyOperations {

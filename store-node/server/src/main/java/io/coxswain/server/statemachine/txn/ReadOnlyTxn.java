@@ -76,7 +76,7 @@ public final class ReadOnlyTxn {
     if (range.getRevision() > current) {
       throw new RequestFailed(WireError.FUTURE_REV);
     }
-    // As in etcd, the compacted revision is -1 until the first compaction.
+    // Use -1 as the compacted revision until the first compaction, as etcd does.
     long first = kv.wasCompacted() ? kv.compactedRevision() : -1;
     if (range.getRevision() != 0 && range.getRevision() < first) {
       throw new RequestFailed(WireError.COMPACTED);

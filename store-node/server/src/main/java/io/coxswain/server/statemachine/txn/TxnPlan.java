@@ -47,9 +47,9 @@ public record TxnPlan(boolean succeeded, List<Step> steps) {
 
   /// Returns the error of the first invalid operation in execution order, or else empty.
   ///
-  /// etcd's overlap check accepts a put after an open-ended deletion that covers its key. Such a
-  /// put is rejected here if it sets `ignore_value` or `ignore_lease`, because the key is deleted
-  /// by then.
+  /// The check for overlapping keys, like etcd's, accepts a put that follows an open-ended deletion
+  /// of its key. Such a put is rejected here if it sets `ignore_value` or `ignore_lease`, because
+  /// the key is already deleted when the put runs.
   public Optional<WireError> validate(WriteTxn before, KeyOperations keys) {
     ByteString deletedFrom = null;
     for (RequestOp operation : operations().toList()) {
@@ -70,7 +70,8 @@ public record TxnPlan(boolean succeeded, List<Step> steps) {
     return Optional.empty();
   }
 
-  /// @param from the start of an open-ended range; null for no range
+  /// Whether `key` lies in the open-ended range that starts at `from`. A null `from` means no
+  /// range.
   private static boolean isAtOrAfter(ByteString key, @Nullable ByteString from) {
     return from != null && ByteString.unsignedLexicographicalComparator().compare(key, from) >= 0;
   }
@@ -117,7 +118,7 @@ public record TxnPlan(boolean succeeded, List<Step> steps) {
   }
 
   /// Copies a put's key and value, which otherwise share the byte array of the whole log entry.
-  /// Without the copy, a cache would retain the entire transaction while counting only the put's
+  /// Without the copy, the value cache would retain the entire transaction but count only the put's
   /// size.
   private static PutRequest copyOf(PutRequest put) {
     return put.toBuilder()

@@ -23,8 +23,8 @@ public final class TxnResponseBudget {
     this.remaining = left;
   }
 
-  /// Creates a budget for response bytes and estimated read time. It allows twice the read time
-  /// that was checked at the proposal, because the key ranges may have grown since.
+  /// Creates a budget for response bytes and estimated read time. The time limit is twice the one
+  /// that applied before the request was proposed, because its key ranges may have grown since.
   public static TxnResponseBudget of(long bytesMax) {
     return new TxnResponseBudget(new ReadCost(bytesMax, 2 * ReadCost.TXN_NANOS));
   }

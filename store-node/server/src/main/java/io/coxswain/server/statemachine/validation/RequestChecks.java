@@ -66,8 +66,8 @@ public final class RequestChecks {
     rejectIf(request.getKey().isEmpty(), WireError.EMPTY_KEY);
   }
 
-  /// @param maxOps the limit for the longest of the compare, success and failure lists. A nested
-  ///     transaction gets the remainder that its parent did not use
+  /// @param maxOps the limit on the length of each of the compare, success and failure lists. For a
+  ///     nested transaction, the limit is reduced by the length of its parent's longest list.
   public static void checkTxn(TxnRequest request, int maxOps) {
     long all = checkOperations(request, maxOps);
     rejectIf(all > (long) BRANCHES_MAX * maxOps, WireError.TOO_MANY_OPS);
@@ -76,9 +76,9 @@ public final class RequestChecks {
     TxnOverlaps.check(request.getFailureList());
   }
 
-  /// Like [#checkTxn], for a transaction that another cluster has applied. It skips the operation limit,
-  /// because that cluster had its own. It skips the overlap check, because a revision copied from a
-  /// watch can put a key and then delete it.
+  /// Like [#checkTxn], for a transaction that another cluster has applied. It skips the operation
+  /// limit, because that cluster had its own. It skips the overlap check, because a transaction
+  /// that was built from the watch events of one revision can put a key and then delete it.
   public static void checkImportedTxn(TxnRequest request) {
     rejectIf(nestingDepth(request) > IMPORTED_DEPTH_MAX, WireError.TOO_MANY_OPS);
     var _ = checkOperations(request, Integer.MAX_VALUE);

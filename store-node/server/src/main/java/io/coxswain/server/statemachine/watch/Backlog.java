@@ -9,7 +9,7 @@ import java.util.TreeMap;
 final class Backlog {
   private final TreeMap<WatcherPosition, Watcher> watchers = new TreeMap<>();
 
-  /// The revision at which [CatchUp] continues its pass over the history.
+  /// The revision at which [CatchUp] continues its scan of the history.
   long scanRevision;
 
   void add(long nextRevision, Watcher watcher) {

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/// Sends missed revisions to lagging watchers. One batch from the ring or from the history serves
-/// all watchers whose next revision is in it. Watch lane only.
+/// Sends missed revisions to lagging watchers. One batch of revisions, read from the [RevisionRing]
+/// or from the MVCC history, serves all watchers whose next revision is in it. Watch lane only.
 ///
 /// The history is scanned like an elevator (C-SCAN): upwards from the end of the last batch, and
 /// then again from the lowest watcher. New watchers at old revisions therefore cannot starve those
@@ -33,7 +33,7 @@ final class CatchUp {
   private static final Bounds LARGE_BATCH = new Bounds(BATCH_BYTES_MAX, 4096, Long.MAX_VALUE);
 
   /// The batch limits while several users have watchers or pacing is active. They are small because
-  /// other users' live events wait for the current step.
+  /// new events for other users have to wait until the batch is served.
   private static final Bounds SMALL_BATCH = new Bounds(64 << 10, 64, 512);
 
   private final WatcherTable table;
@@ -136,7 +136,8 @@ final class CatchUp {
       Watcher first = above.firstEntry().getValue();
       if (first.unsentPart() != null) {
         large.sendNextResponse(first, currentRevision);
-        // Advance the scan, so that watchers at later revisions are served between fragments.
+        // Move the scan past this revision, so that watchers at later revisions are served between
+        // two fragments of this one.
         backlog.scanRevision = from + 1;
         return;
       }

@@ -16,9 +16,9 @@ import java.util.Objects;
 /// that fits in memory is sent whole. A larger part is sent in fragments, each loaded when the
 /// client has read the previous one.
 ///
-/// A client that does not reassemble fragments would skip the rest of the revision if it
-/// reconnected between two fragments. Its watcher is therefore cancelled as compacted, which tells
-/// the client to read its keys again.
+/// Fragments are not safe for a client that does not reassemble them: if it reconnected between two
+/// fragments, it would skip the rest of the revision. Such a client's watcher is instead cancelled
+/// as compacted, which tells the client to read its keys again.
 final class LargeRevisions {
   /// The changes of a large revision that a watcher has not been sent.
   ///

@@ -51,8 +51,8 @@ final class OpenStream implements WatchStream {
   private boolean progressScheduled;
   private long progressDueNanos;
 
-  /// The watcher whose fragments are being sent. Clients join consecutive fragments, so no other
-  /// response may come between them.
+  /// The watcher whose fragments are being sent, or null. Clients join consecutive fragments, so no
+  /// other response may come between them.
   private @Nullable Watcher reservedFor;
 
   /// Cancellations of other watchers, held back while the stream is reserved. At most one per

@@ -98,8 +98,8 @@ final class ProgressNotices {
   }
 
   /// Sends each watcher of a closing stream a progress notification with the revision up to which
-  /// it has all events. A watcher that has not reached its start revision is skipped, because its
-  /// client would resume before that revision.
+  /// it has all events. A watcher that has not reached its start revision is skipped, because a
+  /// notification would make its client resume before that revision.
   static void sendFinalProgress(OpenStream stream, long currentRevision) {
     for (Watcher watcher : stream.watchers().values()) {
       long sent = watcher.state().next() - 1;

@@ -30,8 +30,9 @@ final class SendBudget {
   /// lower memory limits.
   private static final long BACKLOG_BYTES = 256 << 10;
 
-  // Memory limits, in percent of the share. Responses to commands have higher limits than events,
-  // so that creating a watch does not wait behind large events.
+  // The usage of the watch share, in percent, up to which a stream may be sent more. Responses to
+  // commands have higher limits than events, so that creating a watch does not wait behind large
+  // events.
   private static final int EVENTS_WITH_BACKLOG = 75;
   private static final int RESPONSES_WITH_BACKLOG = 85;
   private static final int EVENTS = 90;

@@ -15,8 +15,9 @@ final class SharedRevision {
   /// The object overhead of a change, rounded up.
   static final int OVERHEAD_BYTES = 200;
 
-  /// The limit on previous values in one revision's events. Further values are omitted as if they
-  /// were compacted. Otherwise, deleting a large range would load all its values at once.
+  /// The size limit on the previous values (`prev_kv`) in one revision's events. Further values are
+  /// omitted as if they were compacted. Otherwise, deleting a large range would load all its values
+  /// at once.
   static final long PREVIOUS_BYTES_MAX = 4 << 20;
 
   private final long revision;

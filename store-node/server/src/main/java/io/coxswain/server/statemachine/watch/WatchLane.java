@@ -69,11 +69,13 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   /// Bytes of new revisions served in one turn.
   private static final long LIVE_BYTES_PER_TURN = 1 << 20;
 
-  /// The limit on live responses per user and turn, while several users have watchers. Watchers
-  /// over the limit switch to catching up, which sends several revisions per response.
+  /// The most responses with new events that one user is sent per turn, while several users have
+  /// watchers. Watchers over the limit switch to catching up, which sends several revisions per
+  /// response.
   private static final int SHARED_RESPONSES_PER_TURN = 128;
 
-  /// The estimated CPU time of a live response, most of which is spent on the client's event loop.
+  /// The estimated CPU time of sending a response with new events. Most of it is spent on the
+  /// client's event loop.
   private static final long RESPONSE_NANOS = 10_000;
 
   private final Mailbox<Wake> mailbox;
@@ -121,8 +123,8 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     this.table = new WatcherTable(memory, pacing);
     this.budget = new SendBudget(memory, clock, streams);
     this.delivery = new Delivery(table, budget, settings.fragmentBytesMax());
-    // A revision counts as large only above at least twice the fragment size. That way, the values
-    // of a single request never make a revision large.
+    // Set the threshold for a large revision to at least twice the fragment size, so that the
+    // values of a single request never make a revision large.
     long wholeBytesMax = Math.max(memory.plan().watchBytes(), 2 * settings.fragmentBytesMax());
     LargeRevisions large =
         new LargeRevisions(table, delivery, past, wholeBytesMax, settings.fragmentBytesMax());

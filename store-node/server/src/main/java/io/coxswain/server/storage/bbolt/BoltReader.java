@@ -17,9 +17,10 @@ import java.util.stream.Stream;
 /// Reads the top-level buckets of a bbolt file, each at most once. It keeps one page per tree level
 /// in memory.
 ///
-/// If the file [has another writer][Disk.File#hasOtherWriter], a commit may reuse pages, so the
-/// reader continues behind its last key in the new tree. Each entry is then intact, but the entries
-/// can come from different transactions.
+/// If the file [has another writer][Disk.File#hasOtherWriter], that writer's commit may reuse the
+/// pages that are being read. The reader then switches to the new tree, and continues after the
+/// last key that it has read. Each entry is intact, but the entries can come from different
+/// transactions.
 public final class BoltReader {
   private static final int PAGE_BYTES_MIN = 1 << 10;
   private static final int PAGE_BYTES_MAX = 1 << 20;

@@ -65,7 +65,7 @@ public final class BoltWriter {
         flushToParent();
       } else if (full && entries.size() > 2) {
         // Move the last child to the next branch page, so that the page starts with two children.
-        // bbolt panics when it rebalances an only child.
+        // bbolt panics when it rebalances the only child of a branch page.
         BucketEntry carried = entries.removeLast();
         bytes -= kind.bytesOf(carried);
         flushToParent();

@@ -10,16 +10,16 @@ import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/// Deletes compacted records from disk. A sweep scans the history once, from the previous compacted
-/// revision to the new one. Each record points to the record that it replaced, so the sweep needs
-/// no search and never touches unchanged keys.
+/// Deletes compacted records from disk. One scan, called a sweep, reads the history from the
+/// previous compacted revision to the new one. Each record points to the record that it replaced,
+/// so the sweep needs no search and never touches unchanged keys.
 ///
 /// A tombstone is deleted together with the record that it replaced, unless it is at the compacted
 /// revision: a watcher may start there and must receive the deletion (etcd #19179). The next sweep
 /// therefore starts at that revision again.
 final class Compaction {
-  /// A step ends early once the deleted keys total this many bytes. One applied group of log
-  /// entries writes less than this, so compaction keeps up with the writes.
+  /// The limit on the total size of the keys that one step deletes. It exceeds what one applied
+  /// group of log entries writes, so compaction still keeps up with the writes.
   private static final long KEY_BYTES_MAX = 8 << 20;
 
   private Compaction() {}

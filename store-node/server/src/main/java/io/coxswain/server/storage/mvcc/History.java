@@ -89,7 +89,8 @@ final class History {
   }
 
   /// Looks up a key's value at a revision in the key index. This is needed if one transaction
-  /// deleted the key and put it again, because the pointers to previous records end at a deletion.
+  /// deleted the key and put it again, because the record of a put that follows a deletion does not
+  /// point to a previous record.
   private Optional<KeyValue> valueAt(ByteString key, long main) {
     try (StateStore.View view = store.view()) {
       List<KeysAtRevision.Row> rows =

@@ -60,8 +60,8 @@ public final class HistoryImport {
   public void add(StateStore.Batch batch, ByteString revisionKey, KeyValue stored) {
     HistoryKey at = decode(revisionKey);
     long main = at.revision().main();
-    // A revision marker (the keyless record of `--bump-revision`) can have revision 1, because
-    // etcdutl bumps an empty store from revision 0.
+    // Only a revision marker (the record without a key that `--bump-revision` writes) can have
+    // revision 1, because etcdutl bumps an empty store from revision 0.
     boolean isMarker = stored.getSerializedSize() == 0 && !at.tombstone() && main <= compacted;
     require(
         at.revision().compareTo(last) > 0 && (isMarker || main > Counters.INITIAL.revision()),

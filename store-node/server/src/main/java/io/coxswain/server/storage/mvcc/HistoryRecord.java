@@ -86,7 +86,7 @@ final class HistoryRecord {
   }
 
   /// Returns the running total of the bytes in overwritten or deleted records, as of this record.
-  /// Compacting the history up to this record frees that many bytes, counting earlier compactions.
+  /// That is the total that compactions have freed once the history is compacted up to this record.
   long supersededBytes() {
     return supersededBytes;
   }

@@ -21,10 +21,10 @@ import org.slf4j.LoggerFactory;
 /// `key`, followed by the history key and stored message of each record up to a revision.
 ///
 /// A record at or below the compacted revision is included only if it is the key's current version
-/// at both the compacted and the hashed revision. If no key exists at the hashed revision, only the
-/// first condition applies, because etcd ignores an empty keep set. Tombstones at or below the
-/// compacted revision are never included. The hash therefore does not depend on how many compacted
-/// records have been deleted.
+/// at both the compacted and the hashed revision. If no key exists at the hashed revision, it is
+/// enough that the record is current at the compacted revision, because etcd skips the other check
+/// when it has no keys to keep. Tombstones at or below the compacted revision are never included.
+/// The hash therefore does not depend on how many compacted records have been deleted.
 final class KvHash {
   private static final Logger LOG = LoggerFactory.getLogger(KvHash.class);
 

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 /// A read at the current revision finds `a 5.0` in the in-memory tree, and the value under `5.0` in
 /// the history. A read at 3 seeks `a 3` in the key index. Compacting at 3 removes 2.0, which 3.0
 /// replaced. Compacting at 4 also removes 3.0, but keeps the tombstone for watchers that start at
-/// 4. Compacting at 5 keeps only 5.0.
+/// that revision. Compacting at 5 keeps only 5.0.
 ///
 /// A put writes two entries and copies one leaf of the tree. Reading n current keys takes n point
 /// reads by revision, and counting costs O(log n). A read at an older revision either undoes the
@@ -44,7 +44,8 @@ import org.slf4j.LoggerFactory;
 /// once.
 ///
 /// There is one writer thread ([KvWrites]) and any number of readers. Readers see the last
-/// published state and hold no lock. They detect a concurrent compaction by a missing record.
+/// published state and hold no lock. A reader notices a concurrent compaction when a record that it
+/// needs is missing.
 public final class MvccStore implements KvReads, KvWrites {
   private static final Logger LOG = LoggerFactory.getLogger(MvccStore.class);
 
@@ -189,7 +190,7 @@ public final class MvccStore implements KvReads, KvWrites {
         if (published.compacted() <= now.revision()) {
           return scans.add(scan(query, heldBytesMax, now, view));
         }
-        // A compaction has passed this state's revision, so retry with the newest published state.
+        // A compaction has removed this state's revision, so retry with the newest published state.
         view.close();
       } catch (RuntimeException failed) {
         view.close();
@@ -237,8 +238,8 @@ public final class MvccStore implements KvReads, KvWrites {
             ? reading.read(currentReader, new KeysAtRevision.OfTree(now.keys()), now.revision())
             : readHistorical(query, now, reading);
       } catch (CompactedDuringRead e) {
-        // A history record is missing. If a compaction passed this state's revision during the
-        // read, retry with the newest published state. Otherwise the store is corrupt.
+        // A history record is missing. If this state's revision was compacted during the read,
+        // retry with the newest published state. Otherwise the store is corrupt.
         if (published.compacted() <= now.revision()) {
           throw StateDamage.fault(
               "a history record at or before revision %d is missing".formatted(now.revision()));

@@ -6,9 +6,9 @@ import java.util.OptionalLong;
 import java.util.SequencedMap;
 
 /// Caches the number of keys that remain after recently served pages of paginated lists. Each page
-/// reports the count of its whole range. At an older revision, counting reads that range from disk,
-/// so without this cache a list would take quadratic time. A count at a fixed revision never
-/// changes. Thread-safe.
+/// must report the number of keys from its start to the end of the range. At an older revision,
+/// that count is read from disk, so without this cache a list would take quadratic time. A count at
+/// a fixed revision never changes. Thread-safe.
 final class PageCounts {
   private static final int PAGES_MAX = 256;
   private static final int KEY_BYTES_MAX = 2048;

@@ -4,9 +4,10 @@ import com.google.protobuf.ByteString;
 
 /// A read of one key or a range, with etcd's options (etcdserverpb.RangeRequest).
 ///
-/// @param rangeEnd empty = the single key; a single zero byte = all keys from `key`; else exclusive end
-/// @param revision 0 or less = the current one
-/// @param limit 0 = all
+/// @param rangeEnd empty for the single key, one zero byte for all keys from `key` on, and
+///     otherwise the exclusive end
+/// @param revision 0 or less for the current revision
+/// @param limit 0 for no limit
 public record RangeQuery(
     ByteString key,
     ByteString rangeEnd,
@@ -18,7 +19,7 @@ public record RangeQuery(
     boolean countOnly,
     Filters filters) {
 
-  /// Sort order; `NONE` on a target other than the key sorts ascending.
+  /// The sort order. `NONE` with a target other than the key sorts in ascending order.
   public enum Order {
     NONE,
     ASCENDING,
@@ -34,7 +35,7 @@ public record RangeQuery(
     VALUE
   }
 
-  /// Bounds on revisions; 0 = unbounded.
+  /// Bounds on the keys' mod and create revisions. 0 means no bound.
   public record Filters(long minMod, long maxMod, long minCreate, long maxCreate) {
     public static final Filters NONE = new Filters(0, 0, 0, 0);
   }

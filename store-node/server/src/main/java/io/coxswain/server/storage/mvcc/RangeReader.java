@@ -18,8 +18,8 @@ final class RangeReader {
     this(values, null);
   }
 
-  /// @param pages the cache of page counts. It makes the cost of a read differ between members, so
-  ///     it must be null in the applier and for unpublished revisions
+  /// @param pages the cache of page counts. It must be null in the applier and for unpublished
+  ///     revisions, because a cache makes the cost of a read differ between members
   RangeReader(Function<Revision, KeyValue> values, @Nullable PageCounts pages) {
     this.pages = pages;
     this.values = values;

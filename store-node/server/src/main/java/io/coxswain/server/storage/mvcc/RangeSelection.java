@@ -210,8 +210,9 @@ final class RangeSelection {
     return keyOnly ? keyValueWithoutValue(row) : values.apply(row.meta().modRevision());
   }
 
-  /// Builds a keys-only result without reading the store. It includes the lease, as etcd does up to
-  /// 3.6: Vitess identifies its locks by lease, and hangs on etcd 3.7, which omits it.
+  /// Builds a keys-only result without reading the store. The result includes the lease, as in etcd
+  /// up to 3.6. etcd 3.7 omits it, which hangs Vitess, because Vitess identifies its locks by their
+  /// lease.
   private static KeyValue keyValueWithoutValue(Row row) {
     return KeyValue.newBuilder()
         .setKey(UnsafeByteOperations.unsafeWrap(row.key()))

@@ -38,6 +38,8 @@ final class RecentTrees {
   private final IndexBytes index;
   private volatile @Nullable CachedKeyTree cached;
 
+  /// A cached tree and its revision.
+  ///
   /// @param replacedMax the tree is evicted when [IndexBytes#replacedBytes()] exceeds this value
   private record CachedKeyTree(long revision, KeyTree keys, long replacedMax) {}
 

@@ -7,7 +7,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 
-/// Reads from the history how many bytes each change superseded, in steps of bounded size.
+/// Reads from the MVCC history how many bytes each change superseded (overwrote or deleted), in
+/// steps of bounded size.
 ///
 /// It reads only revisions above the compacted one. Compaction never deletes those, so a step
 /// covers the same records on every member.
@@ -35,8 +36,8 @@ final class SupersededScan {
     long reached = Math.max(after, counters.compacted());
     long total = counters.compactedBytes();
     long cost = 0;
-    // Each record holds the running total of superseded bytes. The scan includes revision `after`,
-    // unless it is compacted, to read the starting total.
+    // Each record holds the running total of superseded bytes. Start the scan at revision `after`,
+    // unless it is compacted, so that its records supply the initial total.
     byte[] from = HistoryKey.firstKeyOf(Math.max(after, counters.compacted() + 1));
     try (StateStore.View view = store.view();
         StateStore.Cursor cursor = view.scanUncached(Family.HISTORY, from, Optional.empty())) {

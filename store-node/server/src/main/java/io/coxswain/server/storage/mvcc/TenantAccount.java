@@ -63,8 +63,8 @@ final class TenantAccount {
     }
     TenantAccount account = new TenantAccount(stored.build());
     account.countKeys(tree);
-    // A deleted tenant with the same name may still have running totals in the store, until the
-    // batch that deletes them is written. This zero total hides them.
+    // If a tenant with the same name was just deleted, its running totals stay in the store until
+    // the current batch is written. This zero total hides them from the new tenant.
     account.unwritten.put(0L, 0L);
     return account;
   }

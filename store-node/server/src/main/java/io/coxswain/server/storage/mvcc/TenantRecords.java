@@ -21,7 +21,8 @@ import java.util.Optional;
 /// | `tenant/`, name | a `StoredTenant` |
 /// | `total/`, name, a zero byte, the complement of a revision | the running total of the tenant's superseded bytes at that revision |
 ///
-/// There is a total for each revision that changed it. The newest sorts first, so one seek finds the total at any revision.
+/// A total is stored for each revision at which it changed. The newest sorts first, so one seek
+/// finds the total at any revision.
 public final class TenantRecords {
   private static final String DEFINITION = "tenant/";
   private static final String TOTAL = "total/";

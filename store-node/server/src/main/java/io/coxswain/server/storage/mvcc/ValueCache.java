@@ -58,8 +58,8 @@ final class ValueCache {
     bytes.addAndGet((entry == null ? 0 : entry.bytes) - (before == null ? 0L : before.bytes));
   }
 
-  /// Maps consecutive revisions to consecutive slots, so that a series of puts evicts older entries
-  /// rather than its own.
+  /// Maps consecutive revisions to consecutive slots, so that a series of puts evicts older
+  /// entries, and not the entries of the same series.
   private int slotOf(Revision revision) {
     return (int) (revision.main() + revision.sub() * 0x9E3779B9L) & (slots.length() - 1);
   }

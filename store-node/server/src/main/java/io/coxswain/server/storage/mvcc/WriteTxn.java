@@ -23,8 +23,8 @@ public interface WriteTxn {
 
   /// Checks that a revision can be read. Call it before the first change.
   ///
-  /// @param revision 0 for the current one. A negative revision gets no special treatment, as in
-  ///     etcd's transactions, because an import replays etcd's log
+  /// @param revision 0 for the current one. A negative revision does not mean the current one. That
+  ///     matches etcd's transactions, which an import replays
   /// @throws KvReads.RevisionCompacted if it is below the compacted revision
   /// @throws KvReads.RevisionInFuture if it is above [#revision()]
   void checkReadable(long revision);

@@ -17,7 +17,8 @@ final class RocksCursor implements Cursor {
   private final RocksIterator iterator;
   private final RocksStateStore store;
 
-  /// The target of the last seek. With `steps`, it restores the position after an iterator error.
+  /// The target of the last seek. After an iterator error, the position is restored by seeking here
+  /// again and advancing `steps` times.
   private byte[] from;
 
   private long steps;

@@ -71,9 +71,10 @@ final class RocksOptions {
         .setStatsPersistPeriodSec(0);
   }
 
-  /// Returns the limit on open table files. A high limit helps, because reading a closed file must
-  /// load its metadata first, and 20 GB of data are about 1200 files. But clients may use half of
-  /// the file descriptors, and two stores are open while a snapshot is installed.
+  /// Returns the limit on open table files. A high limit helps, because 20 GB of data are about
+  /// 1200 files, and a read from a closed file must load the file's metadata first. The limit is
+  /// still only a small part of the process's file descriptors, because clients may use half of
+  /// them, and two stores are open while a snapshot is installed.
   private int openFilesMax() {
     long byMemory = budget.blockCacheBytes() / (256L * KIB);
     return byMemory > OPEN_FILES_MIN

@@ -246,8 +246,8 @@ final class RocksStateStore implements StateStore {
   /// Enables automatic RocksDB compactions only while the largest one fits into `bytes`.
   ///
   /// If a compaction filled the disk, the next flush would fail. All column families flush
-  /// together, so every write would then fail. `SstFileManager` could check each compaction's size
-  /// instead, but RocksDB never retries a compaction that this check has rejected.
+  /// together, so every later write would fail too. `SstFileManager` could check each compaction's
+  /// size instead, but RocksDB never retries a compaction that this check has rejected.
   @Override
   public synchronized void allowCompactions(long bytes) throws IOException {
     boolean fits =

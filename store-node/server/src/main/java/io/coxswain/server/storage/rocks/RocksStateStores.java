@@ -109,7 +109,7 @@ public final class RocksStateStores implements StateStore.Opener, AutoCloseable 
   }
 
   /// Whether the disk has enough free space to open the store with compactions enabled. Most disks
-  /// do, which avoids the write stall of enabling compactions later.
+  /// do. Opening with compactions enabled is preferred, because enabling them later stalls writes.
   private static boolean hasSpaceForAnyCompaction(Path directory) throws IOException {
     return Files.getFileStore(directory).getUsableSpace() > 2 * RocksStateStore.LARGEST_COMPACTION;
   }

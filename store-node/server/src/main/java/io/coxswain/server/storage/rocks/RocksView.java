@@ -41,9 +41,9 @@ final class RocksView implements View {
     return new RocksCursor(store, family, new ReadOptions(readOptions), from, to);
   }
 
-  /// Scans without filling the block cache. Refilling the whole cache evicts hot blocks and can
-  /// double its resident size, probably because glibc keeps freed blocks in the arena of the thread
-  /// that read them.
+  /// Scans without filling the block cache. A long scan through the cache would evict hot blocks
+  /// and can double the cache's resident size, probably because glibc keeps freed blocks in the
+  /// arena of the thread that read them.
   @Override
   public Cursor scanUncached(Family family, byte[] from, Optional<byte[]> to) {
     return new RocksCursor(

@@ -130,7 +130,8 @@ final class LogContents {
 
   /// Returns the hard state, with its term raised to that of the last entry or snapshot if needed.
   /// The hard state is written last in a batch, so a power loss can keep the entries of a new term
-  /// and lose the term. No vote is lost: a vote is fsynced with its term before it is sent.
+  /// and lose the hard state that records this term. No vote is lost that way, because a vote is
+  /// fsynced with its term before it is sent.
   private HardState hardStateAt(long commit, LogSnapshot base) {
     long last = entries.lastIndex();
     long lastTerm = last == base.index() ? base.term() : entries.termAt(last);
@@ -209,7 +210,7 @@ final class LogContents {
     snapshot = next;
     snapshotSequence = segmentSequence;
     if (next.index() < entries.baseIndex()) {
-      return; // The log starts after this snapshot, so a newer snapshot record must follow.
+      return; // A newer snapshot record must follow, because the log starts after this one.
     }
     if (next.index() == entries.baseIndex()) {
       entries.setBaseTerm(next.term());

@@ -20,7 +20,8 @@ final class LogReader {
   private final LogContents contents;
   private boolean first = true;
 
-  /// The end offsets of the segment's last two hard state records; 0 if there is no such record.
+  /// The end offsets of the segment's last two hard state records, in this field and the next. An
+  /// offset is 0 if there is no such record.
   private long lastStateEnd;
 
   private long previousStateEnd;

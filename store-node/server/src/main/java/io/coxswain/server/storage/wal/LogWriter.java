@@ -16,7 +16,7 @@ public final class LogWriter implements Lane<LogCommand> {
 
   /// How long a new commit index may wait to share the fsync of a later batch. Without this limit,
   /// a killed member of an idle cluster would forget its last commits, and `--force-new-cluster`
-  /// would discard them. etcd records its progress in its backend at the same interval
+  /// would discard them. etcd commits its applied index to its backend at the same interval
   /// (`--backend-batch-interval`).
   static final long SYNC_DELAY_NANOS_MAX = 100_000_000;
 
@@ -79,8 +79,8 @@ public final class LogWriter implements Lane<LogCommand> {
       case LogCommand.Release(LogSnapshot snapshot, long catchUpEntries, long heldAfter) -> {
         writeSnapshotRecord(snapshot);
         long released = Math.min(heldAfter, log.releasableIndex(catchUpEntries));
-        // Report the release first, so that the Raft core does not request deleted entries. If the
-        // report is rejected, the entries are released after the next flush.
+        // Tell the Raft core before deleting the entries, so that it does not request them. If its
+        // mailbox rejects the report, the entries are deleted after the next flush instead.
         if (released > 0 && reports.reportReleased(released)) {
           log.release(released);
         }
@@ -136,8 +136,8 @@ public final class LogWriter implements Lane<LogCommand> {
       long bytes = log.sync();
       observer.onSync(clock.nanoTime() - start, bytes);
     }
-    // Raft will soon write a new commit index for these entries. Schedule the fsync for that write
-    // in advance, so that the write need not wake the WAL writer.
+    // Raft will soon write a new commit index for the entries that were just synced. Schedule that
+    // write's fsync now, so that the write need not wake the WAL writer to schedule it.
     syncAtNanos = mustSync ? clock.nanoTime() + SYNC_DELAY_NANOS_MAX : Long.MAX_VALUE;
     mustSync = false;
     syncedSequence = writtenSequence;

@@ -19,7 +19,8 @@ final class SegmentOutput {
   /// Larger batches are written in chunks of this size.
   static final int BUFFER_BYTES = 1 << 20;
 
-  /// The size of one preallocation. On a slow disk (50 MB/s) it adds 5 ms to one fsync in hundreds.
+  /// The size of one preallocation. Only one fsync in hundreds includes a preallocation, which adds
+  /// 5 ms to it on a slow disk (50 MB/s).
   static final int PREALLOCATE_BYTES = 256 << 10;
 
   /// An upper bound on the bytes before an entry's payload: 8 for the frame length, 19 for the
@@ -111,8 +112,8 @@ final class SegmentOutput {
     file.sync();
   }
 
-  /// Preallocates space by writing zeros. A full disk is not an error here, even if the reserved
-  /// space is used up, because preallocation only makes later fsyncs cheaper.
+  /// Preallocates space by writing zeros. A full disk is not an error here, even if the disk's
+  /// reserve is used up too, because preallocation is only an optimization for later fsyncs.
   private void preallocate() throws IOException {
     filledTo = position + PREALLOCATE_BYTES;
     try {

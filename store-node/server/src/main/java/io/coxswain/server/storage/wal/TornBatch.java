@@ -13,9 +13,9 @@ import java.util.Optional;
 /// - It has a zero length field or a sector of zeros, or it is cut off by the end of the file.
 /// - No later batch follows it.
 ///
-/// etcd checks only the first (server/storage/wal/decoder.go, isTornEntry). This class checks both,
-/// and also detects a corrupt length field. Otherwise, one lost sector in the middle of the segment
-/// would silently drop acknowledged entries.
+/// etcd checks only the first condition (server/storage/wal/decoder.go, isTornEntry). This class
+/// checks both, and also detects a corrupt length field. Otherwise, one lost sector in the middle
+/// of the segment would silently drop acknowledged entries.
 final class TornBatch {
   private final String path;
   private final SegmentInput input;
@@ -57,9 +57,9 @@ final class TornBatch {
     return reason;
   }
 
-  /// Whether the record is intact but its length field or padding is corrupt. Two cases are torn
-  /// writes instead: the length field is in the previous sector and was never written, or the file
-  /// ends inside the padding.
+  /// Whether the record is intact but its length field or padding is corrupt. Two such cases count
+  /// as torn writes and return false: the length field ends a sector that was never written, or the
+  /// file ends inside the padding.
   private boolean isOnlyFramingCorrupt() throws IOException {
     Optional<LogRecord> record = input.readIgnoringLengthField(offset);
     if (record.isEmpty() || !continuesCrc(crcBefore, record.get())) {

@@ -146,9 +146,10 @@ public final class WriteAheadLog implements Closeable {
     return new Opened(log, end.recovered());
   }
 
-  /// Makes the recovered data durable. It may exist only in the page cache, if the previous process
-  /// was killed before an fsync or exited after a failed one. A failed fsync marks the pages as
-  /// clean, so the last batch is written again.
+  /// Makes the recovered data durable. The data may exist only in the page cache, if the previous
+  /// process was killed before an fsync or exited after a failed one. A failed fsync marks the
+  /// pages as clean, so another fsync would skip them. The last batch is therefore written again
+  /// first.
   private void syncRecovered(LogReader.End end) throws IOException {
     SegmentOutput.rewrite(tail, end.lastBatch(), end.offset());
     if (end.recovered().tornTail().isPresent()) {
@@ -181,10 +182,10 @@ public final class WriteAheadLog implements Closeable {
     hardState = next;
   }
 
-  /// Appends a record that the state store is durable up to `snapshot`. If the snapshot is past the
-  /// last entry, or its term differs from that of the entry at its index, it replaces the whole
-  /// log. A snapshot older than the last one is ignored, because a slow flush can finish after a
-  /// leader's snapshot was installed.
+  /// Appends a snapshot record, which states that the state store is durable up to `snapshot`. If
+  /// the snapshot is past the last entry, or its term differs from that of the entry at its index,
+  /// it replaces the whole log. A snapshot older than the last one is ignored, because a slow flush
+  /// can finish after a leader's snapshot was installed.
   public void appendSnapshot(LogSnapshot snapshot) {
     if (snapshot.index() < snapshotIndex) {
       return;

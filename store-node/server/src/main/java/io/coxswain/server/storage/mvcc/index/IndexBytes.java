@@ -54,8 +54,8 @@ public final class IndexBytes {
     return LEAF_BYTES + memory.heapFootprint(keyLength);
   }
 
-  /// Returns the memory of one key. The key is counted as a separate array, because a long key has
-  /// its own leaf.
+  /// Returns the estimated memory of one key. It counts the key as an array of its own, because a
+  /// long key gets a leaf to itself.
   private long bytesPerKey(int keyLength) {
     return memory.heapFootprint(keyLength) + OVERHEAD;
   }
