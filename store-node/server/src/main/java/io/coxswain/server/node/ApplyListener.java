@@ -10,8 +10,9 @@ import io.coxswain.server.statemachine.membership.MemberList;
 /// Reacts to applied entries: requests state flushes, informs the leadership notifier, updates peer
 /// addresses and detects this member's removal. Runs on the apply lane.
 final class ApplyListener implements Applier.Listener {
-  /// A flush is also requested after this many bytes of entries. Otherwise large values would fill
-  /// the disk with WAL files, and a restart would take minutes.
+  /// The size of applied entries after which a flush is requested, even if `--snapshot-count` is
+  /// not reached. Otherwise large values would fill the disk with WAL files, and a restart would
+  /// take minutes.
   private static final long FLUSH_EVERY_BYTES = 64L << 20;
 
   private final long memberId;

@@ -11,7 +11,8 @@ import java.nio.file.Path;
 
 /// Runs `coxswain-store check-swap`, which tells whether a member could replace a running etcd.
 final class CheckSwapCommand {
-  /// etcd can compact its history or delete a WAL segment during a read, which looks like damage.
+  /// How often the check is attempted. A running etcd can compact its history or delete a WAL
+  /// segment during a read, which looks like corruption.
   private static final int ATTEMPTS = 3;
 
   private CheckSwapCommand() {}

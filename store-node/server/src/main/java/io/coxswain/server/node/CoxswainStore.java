@@ -23,8 +23,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The main class of `coxswain-store`. It runs one member until SIGTERM, `restore` or
-/// `check-swap`. The launcher scripts dispatch the other commands to `store-node/tools`.
+/// The main class of `coxswain-store`. It runs one member until SIGTERM, or runs the command
+/// `restore` or `check-swap`. The launcher scripts dispatch the other commands to
+/// `store-node/tools`.
 public final class CoxswainStore {
   private static final int EXIT_FAILED = 1;
 
@@ -74,7 +75,7 @@ public final class CoxswainStore {
     }
   }
 
-  /// Leaves `--log-outputs` unused, because the running etcd writes to those files.
+  /// Runs `check-swap`. It ignores `--log-outputs`, because the running etcd writes to those files.
   private static void checkSwap(List<String> arguments) {
     try {
       NodeConfig config = NodeConfig.read(arguments, System.getenv(), new ThisMachine());
@@ -126,8 +127,8 @@ public final class CoxswainStore {
               "the memory limit is too low for the heap and buffers, so this member can be"
                   + " OOM-killed under load");
     }
-    // Log the configuration only at debug level. The first call of its records' toString methods is
-    // slow, and would be a quarter of the startup work.
+    // Log the configuration only at debug level. The first call of a record's toString method is
+    // slow, and the configuration's records would take a quarter of the startup work.
     log.atDebug().addKeyValue("config", config).log("all settings");
     Thread.ofPlatform().name("preload").daemon().start(CoxswainStore::preloadClasses);
     AtomicBoolean stoppable = new AtomicBoolean();
@@ -152,7 +153,7 @@ public final class CoxswainStore {
     member.bindProcessMetrics();
 
     // COXSWAIN_STORE_WARM_UP=off disables the JIT warm-up. The variable exists because a
-    // StoreCluster's spec cannot set the warm-up flag, either directly or through the environment.
+    // StoreCluster's spec can set neither --warm-up nor ETCD_WARM_UP.
     if (!"off".equals(System.getenv("COXSWAIN_STORE_WARM_UP"))) {
       warmUp.run();
     }

@@ -163,8 +163,9 @@ final class EtcdStart implements EtcdDirectory.Converter {
     }
   }
 
-  /// Rejects the WAL of another member. etcd's files have no data directory ID, and only the WAL
-  /// holds the member ID.
+  /// Rejects the WAL of another member. It compares the WAL's member ID with the ID of the
+  /// configured member in etcd's member list, because etcd's other files do not record which member
+  /// they belong to.
   private void requireOwnWal(ReadOnlyLog log, EtcdDatabase database) throws IOException {
     MemberList members = database.members();
     long owner = log.recoveredLog().identity().memberId();

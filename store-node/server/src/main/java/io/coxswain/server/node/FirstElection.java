@@ -8,7 +8,7 @@ import java.util.Map;
 /// election timers apply.
 
 final class FirstElection {
-  /// The term that a bootstrap or a restore writes. It never has a leader.
+  /// The term that a bootstrap or a restore writes. This term never has a leader.
   private static final long INITIAL_TERM = 1;
 
   /// The pre-vote is repeated at this interval, because a peer drops it while still opening its

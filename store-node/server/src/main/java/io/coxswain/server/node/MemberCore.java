@@ -177,8 +177,8 @@ public final class MemberCore {
   }
 
   /// Keeps serving the last applied state after state store damage has stalled the applier. The
-  /// member cannot catch up, so it is marked as caught up to release waiting clients. The state is
-  /// also flushed, so that a restart serves the same data.
+  /// member can never catch up now, so it is marked as caught up anyway, which releases the clients
+  /// that wait for that. The state is also flushed, so that a restart serves the same data.
   private static void serveLastState(Running running, Mailboxes lanes) {
     lanes.flusher().offer(new StateFlusher.Task.Flush(running.state().appliedMetadata()));
     running.monitor().whenCaughtUp().complete(null);
@@ -204,8 +204,8 @@ public final class MemberCore {
   /// replicated timeouts for the whole cluster.
   ///
   /// The election jitter is half an election timeout, where etcd uses a whole one. That is enough
-  /// because the members' timers expire in rank order, and one of two simultaneous candidates
-  /// yields.
+  /// to avoid split votes, because the members' timers expire in the order of their ranks, and one
+  /// of two simultaneous pre-candidates yields to the other.
   public static Timing configuredTiming(NodeConfig.Timing timing) {
     long electionNanos = MILLISECONDS.toNanos(timing.electionMillis());
     return new Timing(

@@ -41,8 +41,8 @@ import java.util.Optional;
 /// @param bootId a random ID of this process run
 /// @param scratch whether this is a warm-up member, which has little memory, no disk reserve and
 ///     private ports
-/// @param resources the threads, ports and files to close. Only a scratch member closes them; for a
-///     real member the process exit does.
+/// @param resources the threads, ports and files to close. Only a scratch member closes them. A
+///     real member's are released when the process exits.
 record ProcessWorld(
     Environment environment,
     Directories directories,

@@ -236,7 +236,8 @@ public final class StoreNode {
   private static NodeConfig discoverIfNeeded(NodeConfig config, Disk disk)
       throws IOException, InterruptedException {
     Optional<SrvSettings> srv = config.bootstrap().srv();
-    // A joining member needs the list until its log has entries, which can be after a restart.
+    // A joining member needs the discovered member list until its log has entries. That can still
+    // be the case after a restart, when it already has a state store.
     boolean joins = config.bootstrap().state() == NodeConfig.Bootstrap.State.EXISTING;
     if (srv.isPresent() && (joins || !new StateDirectory(disk).exists())) {
       return config.withInitialCluster(

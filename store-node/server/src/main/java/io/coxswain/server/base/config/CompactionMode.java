@@ -31,7 +31,8 @@ public sealed interface CompactionMode {
   record Revisions(long revisions) implements CompactionMode {}
 
   /// Parses both flags as etcd does: a plain number means hours in periodic mode, and `0` disables
-  /// compaction. So does a duration in revision mode, which etcd reads as billions of revisions.
+  /// compaction. A duration in revision mode disables it too, because etcd reads that duration as
+  /// billions of revisions.
   ///
   /// @param warnings receives a warning if the retention is not used as written
   /// @throws ConfigRefused if the retention is invalid

@@ -76,8 +76,9 @@ final class ConfigParser {
         warnings);
   }
 
-  /// The members to bootstrap with. A member that was meant to be a v2 proxy or to use v2 discovery
-  /// must not bootstrap, because it would accept writes as a separate cluster.
+  /// Returns the members to bootstrap with. A member that is configured as a v2 proxy or for v2
+  /// discovery gets an unusable list. It must not bootstrap, because it would become a separate
+  /// cluster and accept writes.
   private InitialCluster initialCluster(InitialCluster listed, String name, NodeConfig.Urls urls) {
     if (settings.ignored().contains("proxy")) {
       return InitialCluster.unavailable(

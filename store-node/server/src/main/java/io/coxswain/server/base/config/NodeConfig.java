@@ -102,7 +102,7 @@ public record NodeConfig(
   /// ignored once the member has data.
   ///
   /// @param recovery the kind of quorum recovery to run at startup
-  /// @param survivors the form of quorum recovery that can be set on all members at once
+  /// @param survivors the value of `--quorum-survivors`, which can be set on all members at once
   /// @param stagedRestore the name of a staged restore to start from, or empty
   /// @param discovery if present, `cluster` holds only this member until the others are discovered
   /// @param srv like `discovery`, but through DNS

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 /// Raw values by flag, before they are parsed, and warnings for the user.
 ///
 /// @param values only flags that were given
-/// @param ignored the names of the unsupported flags that ask for something
+/// @param ignored the names of the unsupported flags whose values request behaviour that the member
+///     does not have
 /// @param warnings one line each
 record Settings(Map<Flag, String> values, Set<String> ignored, List<String> warnings) {
 
@@ -85,8 +86,8 @@ record Settings(Map<Flag, String> values, Set<String> ignored, List<String> warn
       return fromFile.toSettings();
     }
     addEnvironment(environment, flags);
-    // This check applies only to flags and environment variables. A configuration file may set the
-    // listen URLs and keep the default advertise URLs.
+    // Require the advertise URLs only for flags and environment variables. A configuration file may
+    // set the listen URLs and keep the default advertise URLs.
     if (flags.has(Flag.LISTEN_CLIENT_URLS.key()) && !flags.has(Flag.ADVERTISE_CLIENT_URLS.key())) {
       throw new ConfigRefused(
           "--advertise-client-urls is required when --listen-client-urls is set explicitly");
@@ -171,7 +172,7 @@ record Settings(Map<Flag, String> values, Set<String> ignored, List<String> warn
                 .formatted(key, applied ? "read as" : "overridden by", successor.get().option()));
       } else if (gate.isPresent()) {
         String setting = gate.get().gateName() + "=" + value;
-        // The last setting of a gate wins.
+        // Put this setting first, so that an explicit one in --feature-gates overrides it.
         values.merge(Flag.FEATURE_GATES, setting, (explicit, _) -> setting + "," + explicit);
         warn("--%s is read as --feature-gates=%s".formatted(key, setting));
       } else {

@@ -17,7 +17,8 @@ final class UnsupportedFlags {
     }
   }
 
-  /// From the `ignored` list in etcd's `server/etcdmain/config.go`.
+  /// Flags that etcd has removed but still accepts, from the `ignored` list in its
+  /// `server/etcdmain/config.go`.
   private static final List<String> REMOVED_LONG_AGO =
       List.of(
           "cluster-active-size",

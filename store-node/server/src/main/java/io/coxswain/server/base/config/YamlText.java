@@ -27,7 +27,8 @@ final class YamlText {
   private static final int CHARS_MAX = 1 << 20;
   private static final int DEPTH_MAX = 100;
 
-  // The number of values, the characters and the nesting depth so far, with aliases expanded.
+  // Running totals with aliases expanded: the number of values, the number of characters and the
+  // nesting depth.
   private int values;
   private long chars;
   private int depth;

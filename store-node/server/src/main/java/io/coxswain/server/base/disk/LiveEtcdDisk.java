@@ -4,10 +4,10 @@ import io.coxswain.server.base.world.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/// A directory that a running etcd writes to. Its files reject writes.
+/// A read-only view of a directory that a running etcd writes to.
 ///
-/// A WAL segment appears as it was at its first read. Otherwise a reader could find new records
-/// behind what it took for the end, and report corruption.
+/// A WAL segment appears as it was when it was first read. Otherwise a reader could find new
+/// records after the point that it took for the end of the WAL, and report corruption.
 public final class LiveEtcdDisk extends ForwardingDisk {
   private static final int SCAN_BYTES = 1 << 16;
 
@@ -46,7 +46,8 @@ public final class LiveEtcdDisk extends ForwardingDisk {
       return count;
     }
 
-    /// The offset behind the last byte that is not zero. etcd preallocates its segments.
+    /// Returns the offset after the last non-zero byte. The file size cannot be used, because etcd
+    /// preallocates its segments.
     private long findEndOfData() throws IOException {
       ByteBuffer block = ByteBuffer.allocate(SCAN_BYTES);
       for (long from = file.size() / SCAN_BYTES * SCAN_BYTES; from >= 0; from -= SCAN_BYTES) {

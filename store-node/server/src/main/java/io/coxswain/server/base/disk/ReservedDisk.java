@@ -9,9 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A disk that reserves space in a ballast file. When a write runs out of space, it deletes that
-/// file and retries. So even on a full disk, the WAL can store the entries needed to recover:
-/// raising and clearing the alarm, and leader or membership changes. The disk is thread-safe, but
-/// its files are not.
+/// file and retries. So even on a full disk, the WAL can store the entries that a recovery needs:
+/// those that raise or clear the NOSPACE alarm, and those for leader or membership changes. The
+/// disk is thread-safe, but its files are not.
 ///
 /// Incoming snapshots bypass this class, so that they cannot use up the reserve.
 public final class ReservedDisk extends ForwardingDisk {
@@ -92,8 +92,8 @@ public final class ReservedDisk extends ForwardingDisk {
     return buffer.rewind();
   }
 
-  /// Releases the reserve if the disk is nearly full, because some startup writes bypass this
-  /// class.
+  /// Releases the reserve if the disk is nearly full. Some writes at startup bypass this class, and
+  /// so cannot release it themselves when they run out of space.
   public void releaseIfNearlyFull() throws IOException {
     if (freeBytes() < reservedBytes()) {
       releaseReserve();

@@ -19,7 +19,7 @@ public final class StoreFault extends RuntimeException {
     this(code, problem, reason, remedy, null);
   }
 
-  /// @param cause the failure underneath, if there is one
+  /// @param cause the underlying failure, if there is one
   public StoreFault(
       FaultCode code, String problem, String reason, String remedy, @Nullable Throwable cause) {
     requireNonNull(code, "code is null");

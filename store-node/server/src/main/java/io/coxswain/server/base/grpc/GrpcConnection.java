@@ -30,7 +30,8 @@ public final class GrpcConnection {
     return InternalNettyServerCredentials.create(new Negotiator(firstHandler));
   }
 
-  /// Sends `GOAWAY` in two steps, so that requests on their way are still accepted. Does nothing unless gRPC serves the connection.
+  /// Sends `GOAWAY` in two steps, so that requests already in flight are still accepted. Does
+  /// nothing unless gRPC serves the connection.
   public static void goAway(Channel connection, String reason) {
     if (connection.pipeline().get(GrpcHttp2ConnectionHandler.class) != null) {
       var _ = connection.writeAndFlush(InternalGracefulServerCloseCommand.create(reason));

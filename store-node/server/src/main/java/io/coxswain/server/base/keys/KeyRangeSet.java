@@ -7,9 +7,10 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;
 
-/// A set of keys made of ranges. Ranges that touch are merged, so several together can cover a range that none covers alone.
+/// A set of keys, stored as ranges. Adjacent and overlapping ranges are merged, so several together
+/// can cover a range that none covers alone.
 ///
-/// Threads may share a set that no longer changes.
+/// Threads may share a set once all ranges have been added.
 public final class KeyRangeSet {
   private final RangeSet<Key> ranges = TreeRangeSet.create();
 

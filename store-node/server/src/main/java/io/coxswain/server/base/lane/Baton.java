@@ -2,9 +2,9 @@ package io.coxswain.server.base.lane;
 
 import java.util.concurrent.atomic.AtomicReference;
 
-/// The right to run a lane's turns. It is held by the lane's own thread or, while that sleeps, by a
-/// guest: a thread that offers an event. There is one holder at a time, and each holder's writes
-/// are visible to the next.
+/// The exclusive right to run a lane, much like a lock. It is held by the lane's own thread or,
+/// while that thread sleeps, by a guest, which is a producer thread that offers an event. There is
+/// one holder at a time, and each holder's writes are visible to the next.
 ///
 /// | From | Call | To |
 /// |---|---|---|

@@ -215,8 +215,8 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
     }
     wakeAtNanos = deadline;
     baton.releaseBeforeSleep();
-    // No event is missed: the baton is already released, so a producer that adds an event after
-    // this check wakes this thread or runs the lane itself.
+    // Sleeping misses no event. The baton is already released, so a producer that adds an event
+    // after this check either wakes this thread or runs the lane itself.
     if (!stopped && !hasEvents()) {
       if (deadline == Long.MAX_VALUE) {
         LockSupport.park(this);

@@ -65,8 +65,8 @@ public final class ThreadLanes implements Lanes {
 
   /// Stops the lanes, newest first, so that each stops before the lanes that it sends events to.
   ///
-  /// A lane may call this on its own thread, and that thread is then not joined. A lane must not
-  /// call this while it runs on a producer's thread.
+  /// A lane may call this on its own thread, in which case the call does not wait for that thread
+  /// to exit. A lane must not call this while it runs on a producer's thread.
   @Override
   public void close() {
     List<LaneThread<?>> stopping;

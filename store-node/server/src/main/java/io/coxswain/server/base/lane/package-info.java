@@ -4,7 +4,8 @@
 /// simulation, one seeded scheduler runs the lanes of all members on one thread.
 ///
 /// - A lane's methods are never called concurrently or re-entrantly.
-/// - `on` does not block. The exceptions are the WAL writer and the applier, which may block inside `Disk` and `StateStore`.
+/// - `on` does not block. The exceptions are the lanes that do disk I/O, such as the WAL writer and
+///   the applier, which may block inside `Disk` and `StateStore`.
 /// - Every mailbox is bounded.
 ///
 /// Start reading at `Lane`.

@@ -2,8 +2,8 @@ package io.coxswain.server.base.metrics;
 
 import java.math.BigDecimal;
 
-/// Rewrites the numbers of a metrics page in etcd's format. Shell scripts compare values as text,
-/// and Prometheus 2 does so with bucket bounds.
+/// Rewrites the numbers of a metrics page in etcd's format. The format matters because shell
+/// scripts compare values as text, and Prometheus 2 compares bucket bounds as text.
 final class GoNumbers {
   private static final String BOUND_LABEL = "le=\"";
   private static final int PLAIN_EXPONENT_MIN = -4;

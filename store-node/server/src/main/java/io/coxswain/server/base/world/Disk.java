@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A directory tree whose changes are durable only after an fsync. Paths are relative to the root
-/// and separated by `/`. Calls may block, so only startup code and the lanes that may block
-/// (`LogWriter`, `Applier`, `SpaceWatch`) make them.
+/// and separated by `/`. Calls may block, so they are made only by startup code and by lanes that
+/// are allowed to block, such as `LogWriter`, `Applier` and `DiskSpaceMonitor`.
 ///
 /// A crash preserves a file's content as of its last [File#sync()], and a directory's entries as of
 /// its last [#syncDirectory(String)]. Later changes may be complete, torn or lost.

@@ -8,7 +8,7 @@ import java.net.URI;
 import java.util.List;
 
 /// Implements `coxswain-store health [URL]`, for container engines whose health checks can only run
-/// a command. It runs in the launcher's small JVM, because its memory counts against the
+/// a command. It runs in the launcher's small JVM, because the check's memory counts against the
 /// container's limit.
 final class HealthCheck {
   private static final String DEFAULT_URL = "http://127.0.0.1:2379";

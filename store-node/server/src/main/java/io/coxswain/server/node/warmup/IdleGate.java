@@ -17,8 +17,9 @@ final class IdleGate {
   private static final long CPU_BUSY_NANOS_MAX = Duration.ofSeconds(8).toNanos();
   private static final long THROTTLED_PAUSE_NANOS = Duration.ofSeconds(3).toNanos();
 
-  /// The client request rate above which the warm-up yields the CPU. Probes and light traffic do
-  /// not interrupt the warm-up, because they alone would take hours to warm up the JIT.
+  /// The client request rate above which the warm-up yields the CPU. Probes and light traffic stay
+  /// below it. They should not interrupt the warm-up, because without the warm-up such traffic
+  /// would take hours to trigger JIT compilation.
   private static final double REQUESTS_PER_SECOND_MAX = 60;
 
   private static final double IDLE_CORES_MIN = 0.15;

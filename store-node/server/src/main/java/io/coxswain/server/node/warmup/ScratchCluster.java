@@ -88,8 +88,8 @@ public final class ScratchCluster implements Closeable {
         + (1 + ((bits >> 16) & 127));
   }
 
-  /// Starts the members one at a time, to spread out the CPU load. Only the last member contacts
-  /// its peers to bootstrap, as a real member does.
+  /// Starts the members one at a time, to spread out the CPU load. The first two create their WAL
+  /// without asking their peers. The last bootstraps as a real member does.
   void start() throws IOException, InterruptedException {
     if (transport.clientTls || transport.peerTls) {
       tls.issueCertificates(host);

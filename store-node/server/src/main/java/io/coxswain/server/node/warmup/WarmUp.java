@@ -146,8 +146,8 @@ public final class WarmUp {
     try (MutedThreads _ = new MutedThreads()) {
       for (ScratchCluster.Transport transport : plan.transports()) {
         int before = requests;
-        // Training ignores the IdleGate's verdict, and calls it only to get its classes into the
-        // AOT cache.
+        // When the AOT cache is recorded, ignore the IdleGate's verdict. The gate is called only to
+        // get its classes into the cache.
         IdleGate gate = new IdleGate(load, clock.nanoTime());
         Pace pace =
             createPace(now -> {

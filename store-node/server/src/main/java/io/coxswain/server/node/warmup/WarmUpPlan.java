@@ -25,8 +25,8 @@ public record WarmUpPlan(
   /// system, and an fsync there does not delay the real member's fsyncs.
   private static final Path SHARED_MEMORY = Path.of("/dev/shm");
 
-  /// The number of warm-up requests. It lets a method that runs once per write reach the C2 compile
-  /// threshold in `aot.options`.
+  /// The number of warm-up requests. There are enough of them for a method that runs once per write
+  /// to reach the C2 compile threshold in `aot.options`.
   private static final int REQUESTS = 25_000;
 
   static WarmUpPlan of(NodeConfig config) {
