@@ -39,7 +39,11 @@ public enum Cause {
       "check any proxy between the members, such as a service mesh sidecar, then both hosts and the"
           + " network path"),
   TIMING_TOO_TIGHT(
-      "TimingTooTight", "set a longer election timeout, or enable automatic timeout tuning");
+      "TimingTooTight", "set a longer election timeout, or enable automatic timeout tuning"),
+  CLOCK_SKEW(
+      "ClockSkew",
+      "synchronize the hosts' clocks with NTP, because certificates, JWT tokens and the times in"
+          + " logs depend on them");
 
   private final String label;
   private final String remedy;
@@ -69,7 +73,13 @@ public enum Cause {
           UNKNOWN_DELAY,
           TIMING_TOO_TIGHT ->
           true;
-      case DAMAGED_BYTES, SPACE_EXCEEDED, ONE_WAY_PATH, SLOW_DISK, FLAPPING_MEMBER, OVERLOADED ->
+      case DAMAGED_BYTES,
+          SPACE_EXCEEDED,
+          ONE_WAY_PATH,
+          SLOW_DISK,
+          FLAPPING_MEMBER,
+          OVERLOADED,
+          CLOCK_SKEW ->
           false;
     };
   }

@@ -81,8 +81,12 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
                     0,
                     "%s caused %d of the %d unplanned elections in the last hour; the threshold is 90 %%"
                         .formatted(cluster.name(one.member()), one.campaigns(), one.ofAll())));
-    return Stream.concat(
-        Stream.concat(ofMembers, flapping), new LinkRules(cluster, limits).symptoms());
+    return Stream.of(
+            ofMembers,
+            flapping,
+            new LinkRules(cluster, limits).symptoms(),
+            new ClockRules(cluster, limits).symptoms())
+        .flatMap(symptoms -> symptoms);
   }
 
   private Finding toFinding(Symptom symptom, Thresholds limits) {
@@ -110,6 +114,7 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
               "the member may lead, but transfers leadership if its disk stalls and another voter"
                   + " is clearly faster");
       case FLAPPING_MEMBER -> ineligible.orElse("the member is not a voter");
+      case CLOCK_SKEW -> "none, because elections, reads and leases do not use the wall clock";
       case CPU_STARVED,
           LONG_PAUSES,
           PACKET_LOSS,

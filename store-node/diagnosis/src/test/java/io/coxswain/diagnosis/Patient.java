@@ -83,6 +83,17 @@ final class Patient {
     link(other, one).setRoundTripMillis(millis);
   }
 
+  /// Sets how far each member's clock is ahead of the true time, as measured on fast links.
+  void setClocks(double... aheadMillis) {
+    members.forEach((from, member) -> {
+      for (LinkTelemetry.Builder link : member.getLinksBuilderList()) {
+        link.getClockOffsetBuilder()
+            .setMillis(aheadMillis[(int) link.getMemberId() - 1] - aheadMillis[(int) (from - 1)])
+            .setErrorMillis(2);
+      }
+    });
+  }
+
   void campaign(long by, Campaign.Trigger trigger, long before, long after, long ageMillis) {
     member(by)
         .addCampaignsBuilder()

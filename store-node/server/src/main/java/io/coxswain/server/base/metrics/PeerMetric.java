@@ -72,6 +72,11 @@ public enum PeerMetric implements MetricFamily {
   DISTANCE(GAUGE, "coxswain_peer_distance_seconds", "Round-trip time without host delays.", "To"),
   TCP_ROUND_TRIP(
       GAUGE, "coxswain_peer_tcp_rtt_seconds", "Kernel TCP round-trip time to a member.", "To"),
+  CLOCK_OFFSET(
+      GAUGE,
+      "coxswain_peer_clock_offset_seconds",
+      "How far a member's wall clock is ahead of this member's, to within half of the echo time.",
+      "To"),
   LINK_P99(
       GAUGE,
       "coxswain_peer_round_trip_p99_seconds",

@@ -132,14 +132,15 @@ final class IncomingStream implements StreamObserver<Envelope> {
     // Echo the probe only if the stream is writable. A queued echo would measure the queue and not
     // the network.
     if (replies.isReady()) {
-      replies.send(
-          Envelope.newBuilder()
-              .setProbe(
-                  Probe.newBuilder()
-                      .setEchoNanos(probe.getSentNanos())
-                      .setSettling(meter.isEmpty() || meter.get().isStartingOrCatchingUp())
-                      .setEchoHeldNanos(clock.nanoTime() - arrivedNanos))
-              .build());
+      Probe.Builder echo =
+          Probe.newBuilder()
+              .setEchoNanos(probe.getSentNanos())
+              .setSettling(meter.isEmpty() || meter.get().isStartingOrCatchingUp());
+      if (purpose == Purpose.CONTROL) {
+        echo.setUnixMillis(clock.wallMillis());
+      }
+      echo.setEchoHeldNanos(clock.nanoTime() - arrivedNanos);
+      replies.send(Envelope.newBuilder().setProbe(echo).build());
     }
   }
 

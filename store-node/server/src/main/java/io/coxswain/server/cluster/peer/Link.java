@@ -359,6 +359,7 @@ final class Link {
           from.reportTcpInfoAfterLateEcho(meter, now);
         }
         meter.recordEcho(now, roundTrip, envelope.getProbe().getSettling());
+        meter.recordPeerClock(envelope.getProbe());
       }
     }
   }

@@ -1,7 +1,10 @@
 package io.coxswain.server.cluster.peer;
 
+import io.coxswain.api.peer.Probe;
+import io.coxswain.api.telemetry.LinkTelemetry;
 import io.coxswain.server.base.platform.TcpInfo;
 import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.cluster.timing.ClockOffsetMeter;
 import io.coxswain.server.cluster.timing.Figures;
 import io.coxswain.server.cluster.timing.PeakLog;
 import java.time.Duration;
@@ -19,6 +22,7 @@ public final class LinkMeter {
   private final LinkObserver observer;
   private final Duration warmUp;
   private final RoundTrips roundTrips;
+  private final ClockOffsetMeter clockOffset;
   private final PeerActivityRecorder reception = new PeerActivityRecorder();
   private final AtomicLong connections = new AtomicLong();
   private volatile OptionalLong upSinceNanos = OptionalLong.empty();
@@ -37,6 +41,7 @@ public final class LinkMeter {
     this.clock = clock;
     this.observer = observer;
     this.roundTrips = new RoundTrips(clock);
+    this.clockOffset = new ClockOffsetMeter(clock);
   }
 
   PeerActivityRecorder activityRecorder() {
@@ -117,8 +122,17 @@ public final class LinkMeter {
     roundTrips.recordEcho(nowNanos, roundTripNanos, settling || peerSettling);
   }
 
+  /// Records the peer's wall clock, if the echo carries it.
+  public void recordPeerClock(Probe echo) {
+    if (echo.hasUnixMillis()) {
+      clockOffset.record(echo.getEchoNanos(), echo.getUnixMillis());
+    }
+  }
+
   public LinkFigures linkStats() {
     long now = clock.nanoTime();
+    LinkTelemetry.Builder telemetry = roundTrips.telemetry(now);
+    clockOffset.offset().ifPresent(telemetry::setClockOffset);
     Figures percentiles = roundTrips.percentiles();
     return new LinkFigures(
         upSinceNanos,
@@ -130,8 +144,7 @@ public final class LinkMeter {
         percentiles.p99Nanos(),
         percentiles.p999Nanos(),
         Math.max(0, connections.get() - 1),
-        roundTrips
-            .telemetry(now)
+        telemetry
             .setMemberId(peer)
             .setConnected(upSinceNanos.isPresent())
             .setHeard(now - heardNanos.orElse(now - HEARD_NANOS) < HEARD_NANOS)

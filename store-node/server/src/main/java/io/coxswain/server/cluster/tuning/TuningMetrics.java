@@ -15,7 +15,10 @@ import io.coxswain.server.cluster.timing.CampaignLog;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /// Telemetry and findings as metrics.
@@ -79,19 +82,27 @@ public final class TuningMetrics {
     metrics.registerMultiCallback(
         DISTANCE,
         () ->
-            own.get().getLinksList().stream()
-                .filter(LinkTelemetry::hasRoundTripMillis)
-                .collect(
-                    Collectors.toMap(
-                        link -> List.of(MemberId.format(link.getMemberId())),
-                        link -> link.getRoundTripMillis() / 1e3)));
+            secondsByPeer(
+                own.get(), LinkTelemetry::hasRoundTripMillis, LinkTelemetry::getRoundTripMillis));
     metrics.registerMultiCallback(
         TCP_ROUND_TRIP,
+        () -> secondsByPeer(own.get(), _ -> true, LinkTelemetry::getTcpRoundTripMillis));
+    metrics.registerMultiCallback(
+        CLOCK_OFFSET,
         () ->
-            own.get().getLinksList().stream()
-                .collect(
-                    Collectors.toMap(
-                        link -> List.of(MemberId.format(link.getMemberId())),
-                        link -> link.getTcpRoundTripMillis() / 1e3)));
+            secondsByPeer(
+                own.get(),
+                LinkTelemetry::hasClockOffset,
+                link -> link.getClockOffset().getMillis()));
+  }
+
+  private static Map<List<String>, Double> secondsByPeer(
+      Telemetry own, Predicate<LinkTelemetry> measured, ToDoubleFunction<LinkTelemetry> millis) {
+    return own.getLinksList().stream()
+        .filter(measured)
+        .collect(
+            Collectors.toMap(
+                link -> List.of(MemberId.format(link.getMemberId())),
+                link -> millis.applyAsDouble(link) / 1e3));
   }
 }

@@ -3,11 +3,13 @@ package io.coxswain.server.cluster.peer;
 import static io.coxswain.server.cluster.peer.PeerUnderTest.CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import io.coxswain.api.peer.AppliedProgress;
 import io.coxswain.api.peer.ForwardRequest;
 import io.coxswain.api.peer.RecallReply;
 import io.coxswain.api.peer.RecallRequest;
+import io.coxswain.api.telemetry.ClockOffset;
 import io.coxswain.api.telemetry.LinkTelemetry;
 import io.coxswain.raft.Bytes;
 import io.coxswain.raft.Entry;
@@ -85,6 +87,17 @@ class PeerTransportTest {
         .isFalse();
     two.transport.setStartingOrCatchingUp(false);
     one.awaitFigures(2, link -> !link.telemetry().getPeerSettling());
+  }
+
+  @Test
+  void echoesMeasureThePeersClock() throws Exception {
+    PeerUnderTest one = member(1, 11);
+    PeerUnderTest two = member(2, 22).listen();
+    two.clockAheadMillis = 3_600_000;
+    one.connectTo(two);
+    ClockOffset offset =
+        one.awaitFigures(2, link -> link.telemetry().hasClockOffset()).telemetry().getClockOffset();
+    assertThat(offset.getMillis()).isCloseTo(3_600_000, within(offset.getErrorMillis()));
   }
 
   @Test

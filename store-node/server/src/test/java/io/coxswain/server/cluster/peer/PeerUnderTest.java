@@ -10,11 +10,11 @@ import io.coxswain.api.peer.RecallRequest;
 import io.coxswain.raft.Message;
 import io.coxswain.server.base.lane.ThreadLanes;
 import io.coxswain.server.base.platform.FileDisk;
-import io.coxswain.server.base.platform.SystemClock;
 import io.coxswain.server.base.platform.SystemRandomness;
 import io.coxswain.server.base.tls.PortSecurity;
 import io.coxswain.server.base.tls.TlsContexts;
 import io.coxswain.server.base.version.FeatureLevel;
+import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.base.world.Network.Purpose;
 import io.coxswain.server.cluster.timing.Deadlines;
 import java.io.IOException;
@@ -83,6 +83,7 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
 
   volatile FeatureLevel level = FeatureLevel.LOWEST;
   volatile long applied;
+  volatile long clockAheadMillis;
   volatile AppliedProgress remembered = AppliedProgress.getDefaultInstance();
   volatile long removed;
   volatile long forgotten;
@@ -108,7 +109,18 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
       throws IOException {
     this.tls = tls;
     this.id = id;
-    SystemClock clock = new SystemClock();
+    Clock clock =
+        new Clock() {
+          @Override
+          public long nanoTime() {
+            return System.nanoTime();
+          }
+
+          @Override
+          public long wallMillis() {
+            return System.currentTimeMillis() + clockAheadMillis;
+          }
+        };
     Path root = directory.resolve(id + "-" + boot);
     Files.createDirectories(root);
     disk = new FileDisk(root);
