@@ -50,7 +50,8 @@ public final class MemoryUpdate {
             .flatMap(leader ->
                 leader.auth().map(auth -> new CachedAuth(leader.report().clusterId(), auth)))
             .or(before::auth),
-        Logins.pendingCredentials(view));
+        Logins.pendingCredentials(view),
+        before.trialLogins());
   }
 
   private static Optional<HealthyPeriod> healthyPeriod(ClusterView view) {

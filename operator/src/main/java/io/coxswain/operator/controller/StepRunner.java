@@ -3,6 +3,7 @@ package io.coxswain.operator.controller;
 import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.operator.assess.Encryption;
 import io.coxswain.operator.assess.membership.ClientDrain;
+import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.decision.TaskStatusUpdate;
 import io.coxswain.operator.event.Reason;
@@ -18,15 +19,19 @@ import io.coxswain.operator.storeclient.MemberCallResult;
 import io.coxswain.operator.storeclient.MembershipChange;
 import io.coxswain.operator.storeclient.SiteRecord;
 import io.coxswain.operator.storeclient.StoreAdmin;
+import io.coxswain.operator.user.ReplicatedPasswords;
 import io.coxswain.operator.user.UserPlan;
 import io.coxswain.operator.view.AuxiliaryPod;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.LeaderView;
 import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.StatefulSetView;
+import io.coxswain.operator.view.TrialLogin;
 import io.coxswain.tempo.Timing;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -47,6 +52,33 @@ final class StepRunner {
     ClientDrain.podsToDrain(view)
         .forEach(pod ->
             view.storeAccess().clientEndpoint(pod).ifPresent(adminClient(view)::drainClients));
+  }
+
+  /// Returns the view with the results of a standby's trial logins. Known results are reused, because
+  /// hashing a password is expensive. After a login without a response, the next reconcile continues.
+  ClusterView withTrialLogins(ClusterView view) {
+    if (!Standbys.rejectsWrites(view)) {
+      return view;
+    }
+    Map<TrialLogin, Boolean> results = new HashMap<>();
+    for (TrialLogin login : ReplicatedPasswords.trialLogins(view)) {
+      Optional<Boolean> accepted =
+          Optional.ofNullable(view.memory().trialLogins().get(login))
+              .or(() -> tryLogin(view, login));
+      if (accepted.isEmpty()) {
+        break;
+      }
+      results.put(login, accepted.get());
+    }
+    return view.withMemory(view.memory().withTrialLogins(results));
+  }
+
+  private Optional<Boolean> tryLogin(ClusterView view, TrialLogin login) {
+    return view.confirmedLeader()
+        .map(leader -> view.pods().get(leader.pod()))
+        .flatMap(view.storeAccess()::clientEndpoint)
+        .flatMap(leader ->
+            adminClient(view).acceptsPassword(leader, login.user(), login.password()).response());
   }
 
   /// Tells the replicator whether the standby's spec differs from the primary's users and limits.

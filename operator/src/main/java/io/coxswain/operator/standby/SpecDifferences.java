@@ -5,6 +5,7 @@ import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.tenant.TenantPlan;
 import io.coxswain.operator.user.InheritedUsers;
 import io.coxswain.operator.user.ProvidedPasswords;
+import io.coxswain.operator.user.ReplicatedPasswords;
 import io.coxswain.operator.view.ClusterView;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,8 @@ public final class SpecDifferences {
 
   /// Whether the leader has reported everything that the comparison needs.
   public static boolean areKnown(ClusterView view) {
-    return TenantPlan.of(view).isPresent();
+    return TenantPlan.of(view).isPresent()
+        && (!Standbys.rejectsWrites(view) || ReplicatedPasswords.areCompared(view));
   }
 
   /// Whether the spec differs, if the replicator has to be told; empty if its report is correct.
@@ -36,6 +38,7 @@ public final class SpecDifferences {
   /// known.
   public static Optional<String> describe(ClusterView view) {
     List<String> differences = new ArrayList<>(ProvidedPasswords.problems(view));
+    differences.addAll(ReplicatedPasswords.differences(view));
     AuthSpec auth = view.spec().auth();
     if (auth != null) {
       view.lastKnownAuth()
@@ -48,7 +51,7 @@ public final class SpecDifferences {
     return differences.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "this cluster's spec differs from the primary's: %s; give both the same spec.auth and spec.store.prefixLimits"
+            "this cluster's spec differs from the primary's: %s; give both the same spec.auth, password Secrets and spec.store.prefixLimits"
                 .formatted(String.join(", ", differences)));
   }
 }

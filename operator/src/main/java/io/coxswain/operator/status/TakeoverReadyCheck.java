@@ -81,7 +81,7 @@ final class TakeoverReadyCheck implements ConditionCheck {
     }
     return SpecDifferences.areKnown(view)
         ? Finding.ofTrue(Reason.TAKEOVER_POSSIBLE, "this cluster could take over")
-        : unknownOrBlockedFinding(view, "no leader has listed the users and limits");
+        : unknownOrBlockedFinding(view, "the users and limits could not be compared with the spec");
   }
 
   private Finding unknownOrBlockedFinding(ClusterView view, String why) {

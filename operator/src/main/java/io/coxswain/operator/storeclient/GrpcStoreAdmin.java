@@ -13,6 +13,9 @@ import io.coxswain.api.admin.ReadCoordinationResponse;
 import io.coxswain.api.admin.RedirectGrpc;
 import io.coxswain.api.admin.TransferLeadershipRequest;
 import io.coxswain.api.admin.UpdateCoordinationRequest;
+import io.coxswain.api.error.WireError;
+import io.coxswain.api.etcd.AuthGrpc;
+import io.coxswain.api.etcd.AuthenticateRequest;
 import io.coxswain.api.etcd.KVGrpc;
 import io.coxswain.api.etcd.ResponseHeader;
 import io.coxswain.api.header.ReadProbe;
@@ -27,6 +30,7 @@ import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -169,6 +173,21 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   public MemberCallResult<AuthState> describeAuth(Endpoint member) {
     var request = DescribeAuthRequest.getDefaultInstance();
     return query(member, AdminGrpc.getDescribeAuthMethod(), request, AuthWire::toAuthState);
+  }
+
+  @Override
+  public MemberCallResult<Boolean> acceptsPassword(Endpoint member, String user, String password) {
+    var request = AuthenticateRequest.newBuilder().setName(user).setPassword(password).build();
+    try {
+      var _ =
+          callWithoutFallback(
+              member, new AuthWire.Call<>(AuthGrpc.getAuthenticateMethod(), request));
+      return new MemberCallResult.Answered<>(true);
+    } catch (StatusRuntimeException failure) {
+      return WireError.of(failure.getStatus()).equals(Optional.of(WireError.AUTH_FAILED))
+          ? new MemberCallResult.Answered<>(false)
+          : Wire.toFailedResult(failure);
+    }
   }
 
   @Override

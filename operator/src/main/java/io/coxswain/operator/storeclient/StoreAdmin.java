@@ -70,6 +70,9 @@ public interface StoreAdmin extends AutoCloseable {
   /// All users and roles.
   MemberCallResult<AuthState> describeAuth(Endpoint member);
 
+  /// Tries to log in, and returns whether the member accepted the password.
+  MemberCallResult<Boolean> acceptsPassword(Endpoint member, String user, String password);
+
   /// Changes users or roles, and returns the change. After [MemberCallResult.Unreachable] it may have been
   /// applied.
   MemberCallResult<AuthChange> applyChange(Endpoint member, AuthChange change);

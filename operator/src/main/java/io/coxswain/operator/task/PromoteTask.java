@@ -49,7 +49,8 @@ record PromoteTask(String uid, StoreTaskSpec.Promote spec) implements TaskOperat
     }
     if (!SpecDifferences.areKnown(view)) {
       return Optional.of(
-          TaskVerdict.waitBecause("waiting for the leader to list its users and limits"));
+          TaskVerdict.waitBecause(
+              "waiting to compare the spec with the users and limits of the leader"));
     }
     return SpecDifferences.describe(view)
         .map(differences ->

@@ -3,6 +3,7 @@ package io.coxswain.operator.view;
 import io.coxswain.operator.storeclient.AuthState;
 import io.coxswain.operator.storeclient.Credentials;
 import io.coxswain.operator.storeclient.MemberId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +24,8 @@ import java.util.Set;
 ///     version means that the object has been modified since.
 /// @param auth the users and roles as last read; empty if they were never read
 /// @param passwords passwords that have yet to be stored in Secrets, by user name in the spec
+/// @param trialLogins whether a standby accepted each login with a provided password
+@RecordBuilder
 public record ClusterMemory(
     Optional<HealthyPeriod> votersHealthy,
     boolean leaderMissed,
@@ -31,7 +34,9 @@ public record ClusterMemory(
     Map<String, Refusal> refused,
     Map<ObjectView.Key, String> applied,
     Optional<CachedAuth> auth,
-    Map<String, Credentials> passwords) {
+    Map<String, Credentials> passwords,
+    Map<TrialLogin, Boolean> trialLogins)
+    implements ClusterMemoryBuilder.With {
   /// The state before the first observation.
   public static final ClusterMemory EMPTY =
       new ClusterMemory(
@@ -42,6 +47,7 @@ public record ClusterMemory(
           Map.of(),
           Map.of(),
           Optional.empty(),
+          Map.of(),
           Map.of());
 
   public ClusterMemory {
@@ -49,6 +55,7 @@ public record ClusterMemory(
     refused = Map.copyOf(refused);
     applied = Map.copyOf(applied);
     passwords = Map.copyOf(passwords);
+    trialLogins = Map.copyOf(trialLogins);
   }
 
   /// A period during which all voters have been healthy.
@@ -70,9 +77,4 @@ public record ClusterMemory(
   /// A refused step: the reason, the number of consecutive refusals, and the time and spec
   /// generation of the last one.
   public record Refusal(String why, int times, long atMillis, long generation) {}
-
-  public ClusterMemory withRefused(Map<String, Refusal> others) {
-    return new ClusterMemory(
-        votersHealthy, leaderMissed, silentSinceMillis, caughtUp, others, applied, auth, passwords);
-  }
 }

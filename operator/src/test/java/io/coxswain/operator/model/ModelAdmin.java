@@ -133,6 +133,12 @@ public class ModelAdmin implements StoreAdmin {
   }
 
   @Override
+  public MemberCallResult<Boolean> acceptsPassword(
+      Endpoint endpoint, String user, String password) {
+    return answer(at(endpoint).flatMap(_ -> cluster.users.logIn(user, password)));
+  }
+
+  @Override
   public MemberCallResult<List<Tenant>> listTenants(Endpoint endpoint) {
     return answer(cluster.tenants.list());
   }

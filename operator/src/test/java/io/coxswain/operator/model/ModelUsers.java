@@ -48,6 +48,11 @@ public final class ModelUsers {
   private final Map<String, List<Permission>> roles = new HashMap<>();
   private final Map<String, String> passwords = new HashMap<>();
   private boolean enabled;
+
+  /// The number of login attempts so far.
+  public int logins;
+
+  public boolean loginsTimeOut;
   private long revision = 1;
 
   public static UserSpec limited(UserSpec user, LimitsSpec limits) {
@@ -62,6 +67,12 @@ public final class ModelUsers {
   /// What a user logs in with; empty: with a certificate only, or there is no such user.
   public Optional<String> password(String user) {
     return Optional.ofNullable(passwords.get(user));
+  }
+
+  /// Whether the password is right; empty if the login times out.
+  Optional<Boolean> logIn(String user, String password) {
+    logins++;
+    return loginsTimeOut ? Optional.empty() : Optional.of(password.equals(passwords.get(user)));
   }
 
   public MemberCallResult<AuthChange> respond(AuthChange change) {

@@ -11,6 +11,7 @@ import io.coxswain.operator.assess.rollout.FeatureLevels;
 import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
+import io.coxswain.operator.storeclient.AuthChange;
 import io.coxswain.operator.view.CertificateSources;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.SecretView;
@@ -139,6 +140,39 @@ class PairConditionsTest {
     assertThat(west.cluster.users.password("app")).contains("replicated");
     west.become(Role.PRIMARY);
     assertThat(west.cluster.users.password("app")).contains("local");
+  }
+
+  @Test
+  void aStandbyWithAnotherProvidedPasswordIsNotReadyToTakeOver() {
+    pair.auth("users: [{name: app, passwordSecretRef: {name: mine}}]");
+    providePassword(pair, "replicated");
+    pair.start(Role.STANDBY);
+    pair.after(Duration.ofHours(1));
+    assertThat(pair.condition("TakeoverReady")).startsWith("True");
+    assertThat(cluster.users.logins).isOne();
+
+    providePassword(pair, "mistyped");
+    pair.run();
+    assertThat(pair.condition("TakeoverReady"))
+        .startsWith("False")
+        .contains("user app has another password")
+        .doesNotContain("mistyped");
+    assertThat(pair.task("promote: {}")).startsWith("REJECTED").contains("another password");
+
+    assertThat(cluster.users.change(new AuthChange.ChangePassword("app", "mistyped"))).isEmpty();
+    pair.run();
+    assertThat(pair.condition("TakeoverReady")).as("after the primary's change").startsWith("True");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'promote: {}', WAITING", "'promote: {force: true}', RUNNING"})
+  void onlyAPlannedPromotionWaitsForTheComparisonOfPasswords(String operation, String phase) {
+    pair.auth("users: [{name: app, passwordSecretRef: {name: mine}}]");
+    providePassword(pair, "replicated");
+    cluster.users.loginsTimeOut = true;
+    pair.start(Role.STANDBY);
+    assertThat(pair.condition("TakeoverReady")).startsWith("Unknown");
+    assertThat(pair.task(operation)).startsWith(phase);
   }
 
   private static void providePassword(PairScenario site, String password) {

@@ -19,6 +19,7 @@ public final class PairRules implements LongConsumer {
                 new PromotionTest().aDifferenceIsReportedAndNeedsConsent("users: []", "lacks shop"),
             new PromotionTest()::anInheritedUserStaysUntilItIsListedAndRemoved,
             new PromotionTest()::aFencedClusterNeedsForceAndUnfence,
+            new PairConditionsTest()::aStandbyWithAnotherProvidedPasswordIsNotReadyToTakeOver,
             new PairConditionsTest()::theFeatureLevelWaitsForTheOtherCluster);
     tests.get(Math.floorMod(seed, tests.size())).run();
   }
