@@ -133,6 +133,20 @@ class LauncherIT {
         .hasMessage(said);
   }
 
+  /// A `locale` that knows every locale stands in for a host with translations.
+  @ParameterizedTest
+  @ValueSource(strings = {"LC_ALL", "LC_MESSAGES", "LANG", "LANGUAGE"})
+  void theScriptSelectsEnglishMessagesOfTheSystem(String variable) throws Exception {
+    Path locale = Files.writeString(home.resolve("bin/locale"), "#!/bin/sh\necho UTF-8\n");
+    assertThat(locale.toFile().setExecutable(true)).isTrue();
+    Files.writeString(
+        home.resolve("jre/bin/java"),
+        "#!/bin/sh\necho \"${LANGUAGE:-${LC_ALL:-${LC_MESSAGES:-$LANG}}}\"\n");
+    String path = home + "/bin:" + System.getenv("PATH");
+
+    assertThat(runScript(0, Map.of(variable, "de_DE.UTF-8", "PATH", path))).containsExactly("C");
+  }
+
   private void installTools(String version) throws IOException {
     Path tools = Files.createDirectory(home.resolve("lib/tools"));
     Files.createFile(tools.resolve("coxswain-store-tools-" + version + ".jar"));
