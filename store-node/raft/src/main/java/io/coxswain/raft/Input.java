@@ -97,8 +97,8 @@ public sealed interface Input {
   /// The connection to `peer` is up again.
   record Reachable(long peer) implements Hint {}
 
-  /// The peer's process has certainly exited: its port refuses connections, or a different process
-  /// responds. A timeout does not prove that, and must not be reported this way.
+  /// The peer's process has exited, as far as the transport can tell. A wrong report is safe, but
+  /// can cause a needless election, so mere silence must not be reported this way.
   record PeerGone(long peer) implements Hint {}
 
   /// Sets the minimum time that this member stays leader without hearing from a quorum. 0 means one

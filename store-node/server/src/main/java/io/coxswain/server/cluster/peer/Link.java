@@ -27,11 +27,10 @@ import org.jspecify.annotations.Nullable;
 /// are no locks. A link is *up* from the peer's handshake response until the first failure. While
 /// it is down, messages are dropped, because Raft retries the ones that matter.
 ///
-/// The first redial is immediate. If the connection is refused or a different process responds, the
-/// old process is known to be dead after one round trip instead of a timeout. Later redials back
-/// off. While the link is down, [DialBack] also tries the address from which the peer has
-/// connected. Every dial uses gRPC. While the link is up, [FrameUpgrade] may replace the
-/// connection.
+/// The first redial is immediate. It tells the [ExitDetector] whether the peer's process has
+/// exited, after one round trip instead of a timeout. Later redials back off. While the link is
+/// down, [DialBack] also tries the address from which the peer has connected. Every dial uses gRPC.
+/// While the link is up, [FrameUpgrade] may replace the connection.
 final class Link {
 
   private final long peer;
@@ -45,6 +44,7 @@ final class Link {
   private final AtomicBoolean drainScheduled = new AtomicBoolean();
   private final DialBack dialBack;
   private final FrameUpgrade upgrade;
+  private final ExitDetector exit;
   private volatile boolean up;
   private volatile Optional<InetAddress> pinnedTo = Optional.empty();
 
@@ -58,7 +58,6 @@ final class Link {
 
   private boolean closed;
   private boolean wasUp;
-  private long bootId;
   private @Nullable Future<?> ticks;
 
   /// Observes the state of a link. Called on the link's event loop.
@@ -88,6 +87,7 @@ final class Link {
             context.settings().redialMin(), context.settings().redialMax(), context.randomness());
     this.dialBack = new DialBack(loop, this::callerAddress, this::dialCallerAddress);
     this.upgrade = new FrameUpgrade(peer, context);
+    this.exit = new ExitDetector(loop, listener::onPeerExited);
   }
 
   /// The link's IP address, if [DialBack] found it. It replaces the host of the member's first URL.
@@ -182,6 +182,7 @@ final class Link {
     loop.execute(() -> {
       closed = true;
       dialBack.stop();
+      exit.cancelDeadline();
       if (ticks != null) {
         ticks.cancel(false);
       }
@@ -237,7 +238,7 @@ final class Link {
   private void switchToNewAddress(LinkConnection next, Route route) {
     LinkConnection before = connection;
     long now = context.clock().nanoTime();
-    if (before == null || route.getBootId() != bootId || route.getFromId() != peer) {
+    if (before == null || !exit.isSameProcess(route.getBootId()) || route.getFromId() != peer) {
       onBroken(
           before, Status.UNAVAILABLE.withDescription("another process responds at its address"));
       completeHandshake(next, route, now);
@@ -248,7 +249,7 @@ final class Link {
   }
 
   private void upgradeToFrames(LinkConnection next, Route route) {
-    if (connection != null && isExpectedPeer(route) && route.getBootId() == bootId) {
+    if (connection != null && isExpectedPeer(route) && exit.isSameProcess(route.getBootId())) {
       upgrade.onSuccess();
       replaceConnection(connection, next, route);
     } else {
@@ -379,6 +380,9 @@ final class Link {
       } else if (upgrade.ownsConnection(from)) {
         upgrade.onFailure(status);
       } else {
+        if (up && from == connection) {
+          from.roundTripIfProxied().ifPresent(exit::onClosedByProxy);
+        }
         onBroken(from, status);
       }
     });
@@ -404,10 +408,7 @@ final class Link {
       return;
     }
     context.handler().onOwnProgressReported(peer, route.getCallerProgress());
-    if (bootId != 0 && bootId != route.getBootId()) {
-      listener.onPeerExited();
-    }
-    bootId = route.getBootId();
+    exit.onHandshake(route.getBootId());
     from.onHandshake(route, now);
     dialBack.stop();
     pinnedTo = from.pinnedAddress();
@@ -416,7 +417,7 @@ final class Link {
     wasUp = true;
     up = true;
     if (purpose == Purpose.CONTROL) {
-      meter.markUp(now, bootId);
+      meter.markUp(now, route.getBootId());
       from.localAddressIfProxied()
           .map(own -> Envelope.newBuilder().setCallerAddress(ByteString.copyFrom(own.getAddress())))
           .ifPresent(address -> send(from, address, false));
@@ -440,9 +441,8 @@ final class Link {
     markDown();
     boolean refused = Dialer.isConnectionRefused(status.asException());
     meter.activityRecorder().setConnectionRefused(refused);
-    if (!first && refused && bootId != 0) {
-      bootId = 0;
-      listener.onPeerExited();
+    if (!first) {
+      exit.onDialFailed(refused);
     }
     if (Refusal.isRemoved(status)) {
       listener.onRemoved();

@@ -16,6 +16,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// One TCP connection that carries one stream. Used on its link's event loop. It passes the
 /// stream's events to the link, which ignores those of a replaced connection.
@@ -210,6 +211,11 @@ final class LinkConnection implements OutgoingStream.Listener {
     return !direct && socket != null && socket.localAddress() instanceof InetSocketAddress own
         ? Optional.of(own.getAddress())
         : Optional.empty();
+  }
+
+  /// The latest round-trip time if a proxy relays this connection, and otherwise empty.
+  OptionalLong roundTripIfProxied() {
+    return direct ? OptionalLong.empty() : OptionalLong.of(roundTripNanos);
   }
 
   /// How long this connection has waited for the peer: for the handshake, an echo, or send buffer

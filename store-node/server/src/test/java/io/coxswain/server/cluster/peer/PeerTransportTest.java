@@ -11,6 +11,7 @@ import io.coxswain.api.peer.RecallReply;
 import io.coxswain.api.peer.RecallRequest;
 import io.coxswain.api.telemetry.ClockOffset;
 import io.coxswain.api.telemetry.LinkTelemetry;
+import io.coxswain.harness.Relay;
 import io.coxswain.raft.Bytes;
 import io.coxswain.raft.Entry;
 import io.coxswain.raft.Message;
@@ -223,6 +224,19 @@ class PeerTransportTest {
     // The one is noticed by the link for appends, the other by that for heartbeats.
     one.awaitEach(Set.of(Happening.Unreachable.class, Happening.Gone.class));
     assertThat(one.figures(2).connected()).isFalse();
+  }
+
+  @Test
+  void anExitIsDetectedBehindAProxyThatClosesTheRedial() throws Exception {
+    PeerUnderTest one = member(1, 11);
+    PeerUnderTest two = member(2, 22).listen();
+    try (Relay proxy = Relay.to(two.port())) {
+      one.transport.updateMembers(
+          0, Map.of(2L, List.of(URI.create("http://127.0.0.1:" + proxy.port()))));
+      awaitLinks(one, two);
+      two.close();
+      assertThat(one.await(Happening.Gone.class).peer()).isEqualTo(2);
+    }
   }
 
   @Test
