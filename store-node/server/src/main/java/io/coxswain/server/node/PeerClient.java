@@ -14,6 +14,7 @@ import io.coxswain.server.cluster.forward.PeerCalls;
 import io.coxswain.server.cluster.peer.HealthLinks;
 import io.coxswain.server.cluster.peer.LinkFigures;
 import io.coxswain.server.cluster.peer.MemberNetwork;
+import io.coxswain.server.cluster.state.Checkpoints;
 import io.coxswain.server.cluster.state.DamagedSnapshots;
 import io.coxswain.server.cluster.state.LogRetentionHolds;
 import io.coxswain.server.cluster.state.OutgoingSnapshots;
@@ -65,11 +66,10 @@ public final class PeerClient implements PeerLinks {
         new OutgoingSnapshots(
             memberId,
             transport,
-            disk,
+            new Checkpoints(disk, lanes.applier(), lanes.flusher()),
             damage,
             clock,
             holds,
-            lanes.applier(),
             new StateReports(lanes.consensus()));
     this.calls = new ForwardClient(transport, deadlines);
   }

@@ -170,12 +170,20 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
             clock.nanoTime() - transfer.begunAtNanos);
     if (status.isOk()) {
       transfer.job.done().complete(null);
-    } else if (status.getCode() == Status.Code.DATA_LOSS) {
-      transfer.job.done().completeExceptionally(new SnapshotDamaged(reason));
     } else {
-      transfer.job.done().completeExceptionally(status.withDescription(reason).asException());
+      transfer.job.done().completeExceptionally(toFailure(status, reason));
     }
     startNext();
+  }
+
+  private static Exception toFailure(Status status, String reason) {
+    Exception failure = status.withDescription(reason).asException();
+    return switch (status.getCode()) {
+      case DATA_LOSS -> new SnapshotDamaged(reason);
+      case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED, INTERNAL ->
+          new SnapshotInterrupted(String.valueOf(failure.getMessage()));
+      default -> failure;
+    };
   }
 
   /// A transfer in progress. gRPC's callbacks become lane events.

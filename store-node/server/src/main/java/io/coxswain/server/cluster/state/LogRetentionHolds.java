@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Otherwise, a follower whose transfer outlasts `--snapshot-count` writes would need another
 /// snapshot at once, and would never catch up while the writes continue. Thread-safe.
 ///
-/// The entries are released when the transfer fails, when the follower has been sent all committed
-/// entries, or when no append is sent to it within a timeout.
+/// The entries are released when the follower rejects the snapshot, when it has been sent all
+/// committed entries, or when neither an append nor another transfer follows within a timeout.
 public final class LogRetentionHolds {
   private final Clock clock;
   private final Deadlines deadlines;
@@ -33,9 +33,15 @@ public final class LogRetentionHolds {
     holds.put(member, new Hold(index, OptionalLong.empty()));
   }
 
-  void onTransferEnded(long member, boolean accepted) {
+  /// The time at which a hold expires if its transfer ends now and nothing else is sent.
+  long expiryNanos() {
+    return clock.nanoTime() + deadlines.snapshotIdleTimeout().toNanos();
+  }
+
+  /// @param stillNeeded whether the follower has accepted the snapshot, or may resume the transfer
+  void onTransferEnded(long member, boolean stillNeeded) {
     OptionalLong now = OptionalLong.of(clock.nanoTime());
-    holds.computeIfPresent(member, (_, hold) -> accepted ? new Hold(hold.index, now) : null);
+    holds.computeIfPresent(member, (_, hold) -> stillNeeded ? new Hold(hold.index, now) : null);
   }
 
   /// Extends or ends the retention of log entries for the message's recipient. Called for every

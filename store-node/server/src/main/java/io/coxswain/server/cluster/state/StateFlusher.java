@@ -16,6 +16,8 @@ import io.coxswain.server.storage.wal.LogCommand;
 import io.coxswain.server.storage.wal.LogSnapshot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -34,6 +36,7 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
   private final AppliedState state;
   private final Retention retention;
   private final Mailbox<LogCommand> log;
+  private final Queue<Task.RunAt> cleanups = new ArrayDeque<>();
 
   /// The events of this lane.
   public sealed interface Task {
@@ -45,6 +48,9 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
 
     /// Hashes the MVCC history up to a revision.
     record Hash(long revision, CompletableFuture<KvHashResult> result) implements Task {}
+
+    /// Runs a cleanup that may block, at the given monotonic time or later.
+    record RunAt(long nanos, Runnable cleanup) implements Task {}
   }
 
   /// Limits the entries that stay in the Raft log although the flushed state covers them.
@@ -79,7 +85,18 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
       case Task.CompactFiles() -> compactFiles();
       case Task.Hash(long revision, CompletableFuture<KvHashResult> result) ->
           hash(revision, result);
+      case Task.RunAt delayed -> cleanups.add(delayed);
     }
+  }
+
+  @Override
+  public long nextDeadlineNanos() {
+    return cleanups.isEmpty() ? Long.MAX_VALUE : cleanups.element().nanos();
+  }
+
+  @Override
+  public void onDeadline() {
+    cleanups.remove().cleanup().run();
   }
 
   /// Flushes the state and releases the WAL up to the index that was applied when the flush was

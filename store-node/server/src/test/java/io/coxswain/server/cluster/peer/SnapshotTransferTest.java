@@ -139,7 +139,8 @@ class SnapshotTransferTest {
     write(Map.of("f", 10));
     assertThatThrownBy(
             () -> sender.transport.sendSnapshot(MESSAGE, "checkpoint").get(60, TimeUnit.SECONDS))
-        .hasMessageContaining("UNAVAILABLE");
+        .hasMessageContaining("UNAVAILABLE")
+        .hasCauseInstanceOf(SnapshotInterrupted.class);
     assertThat(sender.witness.snapshots.ended)
         .containsExactly(Map.entry("SENT by/to 2: broken", 1L));
     assertThat(sender.witness.snapshots.running).hasValue(0);

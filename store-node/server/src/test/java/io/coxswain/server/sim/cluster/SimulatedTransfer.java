@@ -1,6 +1,7 @@
 package io.coxswain.server.sim.cluster;
 
 import io.coxswain.raft.Message;
+import io.coxswain.server.cluster.peer.SnapshotInterrupted;
 import io.coxswain.server.cluster.peer.SteppedTransfer;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedNetwork;
@@ -192,7 +193,7 @@ final class SimulatedTransfer {
 
   /// The sender believes that it has failed, and the receiver hears of it if it can; false if it is over.
   private boolean fail(String why) {
-    boolean fails = done.completeExceptionally(new IOException(why));
+    boolean fails = done.completeExceptionally(new SnapshotInterrupted(why));
     if (fails && network.connects(sender.name(), receiver.name())) {
       receiver.outside(to, this::suspend);
     }

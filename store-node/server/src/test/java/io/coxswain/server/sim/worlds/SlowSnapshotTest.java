@@ -8,8 +8,12 @@ import io.coxswain.server.sim.cluster.LogMarks;
 import io.coxswain.server.sim.cluster.Mark;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
 import io.coxswain.server.sim.cluster.SimulatedHost;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,11 +77,46 @@ class SlowSnapshotTest {
     cluster.await("the end of the hold", () -> !holdsTheLog());
   }
 
+  private List<String> checkpoints() {
+    try {
+      return leader.disk().list(DataLayout.OUTGOING);
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
   @Test
-  void theLogIsNotHeldForAReceiverThatHasCrashed() {
+  void anInterruptedTransferResumesWithItsCheckpointDespiteWrites() {
+    Set<String> sent = new HashSet<>(checkpoints());
+    long before = applied();
+    List<ChurnClient> more =
+        Stream.generate(() -> new ChurnClient(cluster, false)).limit(12).toList();
+    cluster.run(Duration.ofSeconds(10));
+    cluster.network().reset(leader.name(), behind.name());
+    cluster.run(Duration.ofSeconds(14));
+    assertThat(applied()).isGreaterThan(before + 30);
+    writes.stop();
+    more.forEach(ChurnClient::stop);
+
+    cluster.await(
+        "convergence",
+        () -> {
+          sent.addAll(checkpoints());
+          return cluster.converged();
+        });
+    assertThat(sent).hasSize(1);
+    assertThat(cluster.counts()).containsKey(Mark.SNAPSHOT_RESET.words);
+    cluster.await("the deletion of the checkpoint", () -> checkpoints().isEmpty());
+  }
+
+  @Test
+  void nothingIsKeptForAReceiverThatHasCrashed() {
     assertThat(holdsTheLog()).isTrue();
+    assertThat(checkpoints()).hasSize(1);
+    writes.stop();
     behind.kill();
 
     cluster.await("the end of the hold", () -> !holdsTheLog());
+    cluster.await("the deletion of the checkpoint", () -> checkpoints().isEmpty());
   }
 }
