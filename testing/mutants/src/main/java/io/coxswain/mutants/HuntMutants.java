@@ -70,7 +70,14 @@ public final class HuntMutants {
 
   private boolean found(Mutant mutant, MutantCompiler compiler)
       throws IOException, InterruptedException {
-    Outcome outcome = new Hunt(paths, firstSeed(mutant), options.seconds).run(mutant, compiler);
+    Outcome outcome;
+    try {
+      outcome = new Hunt(paths, firstSeed(mutant), options.seconds).run(mutant, compiler);
+    } catch (IllegalStateException failure) {
+      // The exception surfaces only after all other mutants have run, which can take hours.
+      System.out.printf("%-8s %-40s %s%n", "FAILED", mutant.name(), failure.getMessage());
+      throw failure;
+    }
     System.out.printf(
         "%-8s %-40s %5d worlds %6.1f s  %s: %s%n",
         outcome.found() ? "found" : "SURVIVED",
