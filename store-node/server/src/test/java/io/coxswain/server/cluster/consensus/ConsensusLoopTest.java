@@ -216,7 +216,7 @@ public class ConsensusLoopTest {
   /// Found by seed 1029 of the simulation: a leader that was paused woke up, and the next leader revoked a
   /// lease that it had just renewed.
   @Test
-  void whatADeposedLeaderWantsIsNotPassedOnToTheNext() {
+  public void whatADeposedLeaderWantsIsNotPassedOnToTheNext() {
     LoopUnderTest member = new LoopUnderTest(1L, 2L, 3L);
     member.advance(3 * LoopUnderTest.SECOND);
     long term = member.loop.view().term() + 1;

@@ -16,9 +16,11 @@ public final class MemberScenarios implements LongConsumer {
     new LessorTest().aRenewalIsAnsweredAfterARoundAndCountsFromWhenItWasAsked();
     new LessorTest().aRenewalThatComesTooLateIsAnsweredWhenTheLeaseIsGone();
     new ConsensusLoopTest().anFsyncDoesNotReleaseTheVoteOfALaterBatch();
+    new ConsensusLoopTest().whatADeposedLeaderWantsIsNotPassedOnToTheNext();
     runLogWriterTest();
     new SingleMemberGuardTest().itStopsBeforeItServesAnybody();
     new SingleMemberGuardTest().cutOffItFoundsAgainAndStopsAtTheFirstCall();
+    new FeatureLevelTest().anUpgradedClusterKeepsItsLevelUntilEveryMemberAndLearnerSupportsTheRaise();
     new TuningTest().theElectionTimeoutStopsAtThePolicysMaximum();
     runDamagedLeaderTest(DamagedLeaderTest::itHandsTheLeadToWhoCanHelp);
     runDamagedLeaderTest(DamagedLeaderTest::itKeepsTheLeadIfTheReceiversDiskIsAtFault);
