@@ -10,6 +10,7 @@ import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
 import io.coxswain.server.sim.cluster.SimulatedHost;
 import io.coxswain.server.sim.cluster.SimulatedLife;
+import io.coxswain.server.statemachine.watch.TooManyWatchCommands;
 import io.coxswain.server.statemachine.watch.WatchOutlet;
 import io.coxswain.server.statemachine.watch.WatchStream;
 import io.coxswain.server.statemachine.watch.WatchStream.WatchSpec;
@@ -75,7 +76,8 @@ final class ShortWatches {
               : Math.max(1, member.state().currentRevision() - AROUND + random.below(2 * AROUND));
       next = cluster.firstEventFrom(start);
       WatchStream stream = member.watches().open(this);
-      stream.create(0, new WatchSpec(ALL, ALL, start, true, false, false, false, false));
+      WatchSpec spec = new WatchSpec(ALL, ALL, start, true, false, false, false, false);
+      submit(stream, () -> stream.create(0, spec));
       askForProgress(host, life, stream);
       cluster
           .world()
@@ -87,6 +89,16 @@ final class ShortWatches {
               });
     }
 
+    /// Ends the stream, as the API does, if commands have piled up behind a stalled watch lane.
+    private void submit(WatchStream stream, Runnable command) {
+      try {
+        command.run();
+      } catch (TooManyWatchCommands _) {
+        closed = true;
+        stream.close();
+      }
+    }
+
     private void askForProgress(SimulatedHost host, SimulatedLife life, WatchStream stream) {
       cluster
           .world()
@@ -94,7 +106,7 @@ final class ShortWatches {
               random.below(SECOND),
               () -> {
                 if (!closed) {
-                  host.outside(life, stream::requestProgress);
+                  host.outside(life, () -> submit(stream, stream::requestProgress));
                   askForProgress(host, life, stream);
                 }
               });

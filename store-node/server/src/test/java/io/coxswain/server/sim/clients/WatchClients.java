@@ -11,6 +11,7 @@ import io.coxswain.server.sim.cluster.Mark;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
 import io.coxswain.server.sim.cluster.SimulatedHost;
 import io.coxswain.server.sim.cluster.SimulatedLife;
+import io.coxswain.server.statemachine.watch.TooManyWatchCommands;
 import io.coxswain.server.statemachine.watch.WatchOutlet;
 import io.coxswain.server.statemachine.watch.WatchStream;
 import io.coxswain.server.statemachine.watch.WatchStream.WatchSpec;
@@ -120,7 +121,12 @@ final class WatchClients {
       Reader reader = new Reader(now, life.core().orElseThrow().state());
       WatchStream opened = life.core().orElseThrow().watches().open(reader);
       stream = opened;
-      opened.create(0, new WatchSpec(ALL, ALL, next, false, true, false, false, false));
+      try {
+        opened.create(0, new WatchSpec(ALL, ALL, next, false, true, false, false, false));
+      } catch (TooManyWatchCommands _) {
+        // The watch lane is stalled. The client tries again at its next move.
+        return;
+      }
       reader.beSlow(host, life, opened);
     }
 
