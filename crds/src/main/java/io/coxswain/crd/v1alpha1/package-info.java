@@ -8,7 +8,7 @@
 /// The operator, the CLI and the end-to-end tests use this package. It depends on Kubernetes model
 /// types, and must not use a Kubernetes client, a clock or the operator.
 ///
-/// Create a record with its generated builder, such as `PodSpecBuilder`, or `PodSpecAmountsBuilder`
+/// Create a record with its generated builder, such as PodSpecBuilder, or PodSpecAmountsBuilder
 /// for the nested record `PodSpec.Amounts`. Copy a record with a method such as `withReplicas(5)`,
 /// or with `with()`, which returns a builder. Unlike a constructor call, such code needs no change
 /// when a record gains a field.

@@ -51,7 +51,7 @@ public final class MemoryUpdate {
                 leader.auth().map(auth -> new CachedAuth(leader.report().clusterId(), auth)))
             .or(before::auth),
         Logins.pendingCredentials(view),
-        before.trialLogins());
+        before.passwordChecks());
   }
 
   private static Optional<HealthyPeriod> healthyPeriod(ClusterView view) {

@@ -158,7 +158,7 @@ final class ReconcilePass {
       forget(names);
       return Optional.empty();
     }
-    ClusterView view = runner.withTrialLogins(seen.get());
+    ClusterView view = runner.withPasswordChecks(seen.get());
     DesiredObjects desired = DesiredObjects.of(view, settings);
     if (cached && !desired.isEmpty()) {
       return reconcileUncached(names);

@@ -26,7 +26,7 @@ import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.LeaderView;
 import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.StatefulSetView;
-import io.coxswain.operator.view.TrialLogin;
+import io.coxswain.operator.view.PasswordCheck;
 import io.coxswain.tempo.Timing;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -54,26 +54,26 @@ final class StepRunner {
             view.storeAccess().clientEndpoint(pod).ifPresent(adminClient(view)::drainClients));
   }
 
-  /// Returns the view with the results of a standby's trial logins. Known results are reused, because
+  /// Returns the view with the results of a standby's password checks. Known results are reused, because
   /// hashing a password is expensive. After a login without a response, the next reconcile continues.
-  ClusterView withTrialLogins(ClusterView view) {
+  ClusterView withPasswordChecks(ClusterView view) {
     if (!Standbys.rejectsWrites(view)) {
       return view;
     }
-    Map<TrialLogin, Boolean> results = new HashMap<>();
-    for (TrialLogin login : ReplicatedPasswords.trialLogins(view)) {
+    Map<PasswordCheck, Boolean> results = new HashMap<>();
+    for (PasswordCheck login : ReplicatedPasswords.passwordChecks(view)) {
       Optional<Boolean> accepted =
-          Optional.ofNullable(view.memory().trialLogins().get(login))
+          Optional.ofNullable(view.memory().passwordChecks().get(login))
               .or(() -> tryLogin(view, login));
       if (accepted.isEmpty()) {
         break;
       }
       results.put(login, accepted.get());
     }
-    return view.withMemory(view.memory().withTrialLogins(results));
+    return view.withMemory(view.memory().withPasswordChecks(results));
   }
 
-  private Optional<Boolean> tryLogin(ClusterView view, TrialLogin login) {
+  private Optional<Boolean> tryLogin(ClusterView view, PasswordCheck login) {
     return view.confirmedLeader()
         .map(leader -> view.pods().get(leader.pod()))
         .flatMap(view.storeAccess()::clientEndpoint)

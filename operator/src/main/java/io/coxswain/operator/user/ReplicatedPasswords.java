@@ -4,7 +4,7 @@ import io.coxswain.crd.v1alpha1.UserSpec;
 import io.coxswain.operator.storeclient.AuthState;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.LeaderView;
-import io.coxswain.operator.view.TrialLogin;
+import io.coxswain.operator.view.PasswordCheck;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,7 +15,7 @@ public final class ReplicatedPasswords {
 
   /// One login for each user that has both a replicated and a provided password. The list is empty
   /// while authentication is off, because the store then rejects every login.
-  public static List<TrialLogin> trialLogins(ClusterView view) {
+  public static List<PasswordCheck> passwordChecks(ClusterView view) {
     Optional<LeaderView> leader = view.confirmedLeader();
     Optional<AuthState> store =
         leader.flatMap(LeaderView::auth).filter(auth -> auth.summary().enabled());
@@ -27,7 +27,7 @@ public final class ReplicatedPasswords {
         .flatMap(user ->
             ProvidedPasswords.of(view, user)
                 .map(password ->
-                    new TrialLogin(
+                    new PasswordCheck(
                         leader.orElseThrow().report().clusterId(),
                         store.get().summary().revision(),
                         user.name(),
@@ -41,15 +41,15 @@ public final class ReplicatedPasswords {
     return stored != null && stored.hasPassword();
   }
 
-  /// Whether the store has accepted or rejected every trial login.
+  /// Whether the store has accepted or rejected every provided password.
   public static boolean areCompared(ClusterView view) {
-    return view.memory().trialLogins().keySet().containsAll(trialLogins(view));
+    return view.memory().passwordChecks().keySet().containsAll(passwordChecks(view));
   }
 
   /// One message for each provided password that the store has rejected.
   public static List<String> differences(ClusterView view) {
-    return trialLogins(view).stream()
-        .filter(login -> !view.memory().trialLogins().getOrDefault(login, true))
+    return passwordChecks(view).stream()
+        .filter(login -> !view.memory().passwordChecks().getOrDefault(login, true))
         .map(login ->
             "user %s has another password in its passwordSecretRef".formatted(login.user()))
         .toList();

@@ -24,7 +24,7 @@ import java.util.Set;
 ///     version means that the object has been modified since.
 /// @param auth the users and roles as last read; empty if they were never read
 /// @param passwords passwords that have yet to be stored in Secrets, by user name in the spec
-/// @param trialLogins whether a standby accepted each login with a provided password
+/// @param passwordChecks whether a standby accepted each login with a provided password
 @RecordBuilder
 public record ClusterMemory(
     Optional<HealthyPeriod> votersHealthy,
@@ -35,7 +35,7 @@ public record ClusterMemory(
     Map<ObjectView.Key, String> applied,
     Optional<CachedAuth> auth,
     Map<String, Credentials> passwords,
-    Map<TrialLogin, Boolean> trialLogins)
+    Map<PasswordCheck, Boolean> passwordChecks)
     implements ClusterMemoryBuilder.With {
   /// The state before the first observation.
   public static final ClusterMemory EMPTY =
@@ -55,7 +55,7 @@ public record ClusterMemory(
     refused = Map.copyOf(refused);
     applied = Map.copyOf(applied);
     passwords = Map.copyOf(passwords);
-    trialLogins = Map.copyOf(trialLogins);
+    passwordChecks = Map.copyOf(passwordChecks);
   }
 
   /// A period during which all voters have been healthy.

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The operator's test of a password, against real members.
 @ExtendWith(SharedMembers.Resolver.class)
-class TrialLoginIT {
+class PasswordCheckIT {
   @Test
   void aWrongPasswordIsToldFromAFailedRequest(SharedMembers members) throws Exception {
     Endpoint member = new Endpoint("127.0.0.1", members.leader().clientPort());
