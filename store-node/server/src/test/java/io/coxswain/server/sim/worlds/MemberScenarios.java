@@ -20,7 +20,8 @@ public final class MemberScenarios implements LongConsumer {
     runLogWriterTest();
     new SingleMemberGuardTest().itStopsBeforeItServesAnybody();
     new SingleMemberGuardTest().cutOffItFoundsAgainAndStopsAtTheFirstCall();
-    new FeatureLevelTest().anUpgradedClusterKeepsItsLevelUntilEveryMemberAndLearnerSupportsTheRaise();
+    new FeatureLevelTest()
+        .anUpgradedClusterKeepsItsLevelUntilEveryMemberAndLearnerSupportsTheRaise();
     new TuningTest().theElectionTimeoutStopsAtThePolicysMaximum();
     runDamagedLeaderTest(DamagedLeaderTest::itHandsTheLeadToWhoCanHelp);
     runDamagedLeaderTest(DamagedLeaderTest::itKeepsTheLeadIfTheReceiversDiskIsAtFault);
