@@ -40,8 +40,8 @@ public enum Cause {
           + " network path"),
   TIMING_TOO_TIGHT(
       "TimingTooTight", "set a longer election timeout, or enable automatic timeout tuning"),
-  CLOCK_SKEW(
-      "ClockSkew",
+  CLOCK_DIFFERENCE(
+      "ClockDifference",
       "synchronize the hosts' clocks with NTP, because certificates, JWT tokens and the times in"
           + " logs depend on them");
 
@@ -79,7 +79,7 @@ public enum Cause {
           SLOW_DISK,
           FLAPPING_MEMBER,
           OVERLOADED,
-          CLOCK_SKEW ->
+          CLOCK_DIFFERENCE ->
           false;
     };
   }

@@ -85,7 +85,7 @@ record ClockRules(ClusterTelemetry cluster, Thresholds limits) {
     ClockOffset offset = offset(culprits.getFirst(), references.getFirst()).orElseThrow();
     double millis = Math.abs(offset.getMillis());
     return new Symptom(
-        Cause.CLOCK_SKEW,
+        Cause.CLOCK_DIFFERENCE,
         culprits,
         false,
         millis,

@@ -114,7 +114,8 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
               "the member may lead, but transfers leadership if its disk stalls and another voter"
                   + " is clearly faster");
       case FLAPPING_MEMBER -> ineligible.orElse("the member is not a voter");
-      case CLOCK_SKEW -> "none, because elections, reads and leases do not use the wall clock";
+      case CLOCK_DIFFERENCE ->
+          "none, because elections, reads and leases do not use the wall clock";
       case CPU_STARVED,
           LONG_PAUSES,
           PACKET_LOSS,

@@ -96,7 +96,7 @@ class DiagnosisTest {
         patient.member(1).setContactDelays(recurring(300));
         yield "a repeatedly receives responses from a quorum 300 ms late";
       }
-      case CLOCK_SKEW -> {
+      case CLOCK_DIFFERENCE -> {
         patient.setClocks(0, 0, 5000);
         yield "the clock of c is 5.0 s ahead of that of a and b, measured to within 0.1 s";
       }
@@ -113,7 +113,7 @@ class DiagnosisTest {
         .satisfies(finding -> {
           assertThat(finding.getCause()).isEqualTo(cause.label());
           assertThat(finding.getEvidence()).contains(evidence);
-          assertThat(finding.getHarmful()).isEqualTo(cause != Cause.CLOCK_SKEW);
+          assertThat(finding.getHarmful()).isEqualTo(cause != Cause.CLOCK_DIFFERENCE);
           assertThat(finding.getSinceUnixMillis()).isEqualTo(2000);
         });
     assertThat(patient.timing).as("nobody asked for tuning").hasToString("50/500 ms");
@@ -123,7 +123,7 @@ class DiagnosisTest {
   }
 
   @ParameterizedTest
-  @EnumSource(mode = Mode.EXCLUDE, names = "CLOCK_SKEW")
+  @EnumSource(mode = Mode.EXCLUDE, names = "CLOCK_DIFFERENCE")
   void aLongerTimeoutMakesLatenessHarmlessAndNothingElse(Cause cause) {
     inflict(cause);
     patient.after(30);
