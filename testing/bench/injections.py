@@ -23,6 +23,8 @@ from network import ip
 from servers import ROOT, Member
 
 TUNSETIFF, IFF_TUN, IFF_NO_PI = 0x400454CA, 0x0001, 0x1000
+# Fields of the page in faults.c.
+SYNC_DELAY_MICROS, WALL_CLOCK_OFFSET_NANOS = 0, 2
 
 
 @dataclasses.dataclass(frozen=True)
@@ -135,24 +137,33 @@ def build_fault_library(folder: pathlib.Path) -> pathlib.Path:
 
 
 def preload(member: Member, fault_library: pathlib.Path) -> None:
-    """Prepares a member for `slow_disk`, before its start. strace could delay fsyncs without this, but it also stops every thread at every
+    """Prepares a member for `slow_disk` and `wrong_clock`, before its start. strace could delay fsyncs without this, but it also stops every thread at every
     other system call, which is a second cause of pauses."""
     page = member.folder / f"{member.name}.faults"
     page.write_bytes(bytes(mmap.PAGESIZE))
     member.environment |= {"LD_PRELOAD": str(fault_library), "COXSWAIN_FAULTS": str(page)}
 
 
-def delay_fsyncs(member: Member, millis: int) -> None:
+def set_fault(member: Member, field: int, value: int) -> None:
     with open(member.environment["COXSWAIN_FAULTS"], "r+b") as page:
-        page.write(struct.pack("q", 1000 * millis))
+        page.seek(8 * field)
+        page.write(struct.pack("q", value))
 
 
 @contextlib.contextmanager
 def slow_disk(victim: Victim, draw: random.Random) -> Iterator[str]:
     millis = draw.randint(400, 1000)
-    delay_fsyncs(victim.member, millis)
+    set_fault(victim.member, SYNC_DELAY_MICROS, 1000 * millis)
     yield f"{millis} ms per fsync"
-    delay_fsyncs(victim.member, 0)
+    set_fault(victim.member, SYNC_DELAY_MICROS, 0)
+
+
+@contextlib.contextmanager
+def wrong_clock(victim: Victim, draw: random.Random) -> Iterator[str]:
+    millis = draw.choice([-1, 1]) * round(1500 * 1000 ** draw.random())
+    set_fault(victim.member, WALL_CLOCK_OFFSET_NANOS, 1_000_000 * millis)
+    yield f"{millis:+} ms"
+    set_fault(victim.member, WALL_CLOCK_OFFSET_NANOS, 0)
 
 
 @contextlib.contextmanager
@@ -194,12 +205,16 @@ class Cause:
 
 CPU_LIMIT = Cause("cpu-limit", "CpuStarved", cpu_limit)
 NEIGHBOR = Cause("neighbor", "CpuStarved", neighbor)
+DELAY = Cause("delay", "NetworkSlow", delay)
+JITTER = Cause("jitter", "NetworkJitter", jitter)
+CLOCK = Cause("clock", "ClockDifference", wrong_clock)
 CAUSES = (
-    Cause("delay", "NetworkSlow", delay),
+    DELAY,
     Cause("loss", "PacketLoss", loss),
-    Cause("jitter", "NetworkJitter", jitter),
+    JITTER,
     Cause("slow-disk", "SlowDisk", slow_disk),
     CPU_LIMIT,
     NEIGHBOR,
     Cause("freezes", "LongPauses", freezes),
+    CLOCK,
 )
