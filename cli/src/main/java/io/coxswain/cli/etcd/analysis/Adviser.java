@@ -1,0 +1,80 @@
+package io.coxswain.cli.etcd.analysis;
+
+import io.coxswain.cli.etcd.analysis.Cause.Finding;
+import io.coxswain.cli.etcd.analysis.EtcdReport.Advice;
+import io.coxswain.cli.etcd.evidence.Member;
+import io.coxswain.cli.etcd.evidence.Observations;
+import io.coxswain.cli.etcd.evidence.Timeouts;
+import java.util.List;
+
+/// Applies the [TimeoutRule] to the findings. It never lowers a timeout, because a minute of
+/// measurements cannot show why someone raised it.
+record Adviser(Timeouts current, boolean assumed) {
+  Advice advise(Observations cluster, List<Finding> findings, double roundTrip) {
+    List<Member> voters = cluster.members().stream().filter(member -> !member.learner()).toList();
+    if (cluster.listed() && voters.size() == 1) {
+      return advice(current, "a cluster with one voter holds no elections");
+    }
+    double fsync =
+        TimeoutRule.quorumFsync(
+            voters.stream()
+                .filter(member -> member.hasMetrics() || member.sample().failure().isEmpty())
+                .map(member ->
+                    hasSlowDisk(member, findings) ? DiskRule.recurringSeconds(member) : 0.0)
+                .toList());
+    boolean tooTight = findings.stream().anyMatch(one -> one.cause() == Cause.TIMING_TOO_TIGHT);
+    if (TimeoutRule.covers(current, roundTrip, fsync) && !tooTight) {
+      return advice(current, whyKeep(voters, findings));
+    }
+    Timeouts needed = TimeoutRule.timeoutsFor(roundTrip, fsync);
+    Timeouts raised =
+        new Timeouts(
+            Math.max(current.heartbeatMillis(), needed.heartbeatMillis()),
+            Math.max(current.electionMillis(), needed.electionMillis()));
+    if (TimeoutRule.covers(current, roundTrip, fsync)) {
+      return advice(
+          raised, "the leader changes under timeouts that are shorter than etcd's defaults");
+    }
+    return advice(
+        raised,
+        TimeoutRule.isBoundByFsync(roundTrip, fsync)
+            ? "etcd sends no heartbeat during an fsync, and an election needs two; they reach %s on most of the voters in the input"
+                .formatted(Words.duration(fsync))
+            : "etcd needs a heartbeat interval of one round trip and an election timeout of ten,"
+                + " and a round trip takes "
+                + Words.duration(roundTrip));
+  }
+
+  private static boolean hasSlowDisk(Member member, List<Finding> findings) {
+    return findings.stream()
+        .anyMatch(one -> one.cause() == Cause.SLOW_DISK && one.culprit().equals(member.name()));
+  }
+
+  private String whyKeep(List<Member> voters, List<Finding> findings) {
+    if (voters.stream()
+        .anyMatch(one ->
+            hasSlowDisk(one, findings)
+                && !TimeoutRule.covers(current, 0, DiskRule.recurringSeconds(one)))) {
+      return "most voters have fast disks, and a longer timeout would only keep a slow one as the"
+          + " leader";
+    }
+    return findings.stream().anyMatch(Finding::harmful)
+        ? "nothing in the input shows that other timeouts would fix these problems"
+        : "nothing in the input calls for other timeouts";
+  }
+
+  private Advice advice(Timeouts recommended, String reason) {
+    boolean keep = recommended.equals(current);
+    String cost =
+        "a leader failure stops writes for "
+            + failover(recommended)
+            + (keep ? "" : " instead of " + failover(current));
+    return new Advice(current, assumed, keep, recommended, recommended.flags(), reason, cost);
+  }
+
+  /// Each follower waits for a random time between one and two election timeouts.
+  private static String failover(Timeouts timeouts) {
+    double seconds = timeouts.electionMillis() / 1000.0;
+    return Words.duration(seconds) + " to " + Words.duration(2 * seconds);
+  }
+}

@@ -1,0 +1,249 @@
+package io.coxswain.cli.etcd.analysis;
+
+import io.coxswain.cli.etcd.analysis.Cause.Finding;
+import io.coxswain.cli.etcd.evidence.LogEvent;
+import io.coxswain.cli.etcd.evidence.LogEvent.Kind;
+import io.coxswain.cli.etcd.evidence.Member;
+import io.coxswain.cli.etcd.evidence.Metric;
+import io.coxswain.cli.etcd.evidence.Observations;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Finds members that are down, cut off or flapping, and links that are broken. A member takes the
+/// blame if all its links fail, and each link is blamed once.
+final class LinkRule {
+  private static final int FLAPS_MIN = 2;
+
+  /// Longer than the longest heartbeat interval that is in common use.
+  private static final int SILENT_SECONDS = 8;
+
+  private final Observations cluster;
+  private final List<Link> links;
+  private final List<Link> unexplained;
+  private final List<Finding> findings = new ArrayList<>();
+
+  private LinkRule(Observations cluster, List<Link> links) {
+    this.cluster = cluster;
+    this.links = links;
+    this.unexplained = new ArrayList<>(links);
+  }
+
+  static List<Finding> find(Observations cluster, List<Link> links) {
+    LinkRule rule = new LinkRule(cluster, links);
+    List<String> names =
+        Stream.concat(cluster.members().stream().map(Member::name), links.stream().map(Link::to))
+            .distinct()
+            .toList();
+    cluster.members().forEach(rule::checkRestarts);
+    names.forEach(rule::checkUnreachable);
+    names.forEach(rule::checkSilent);
+    names.forEach(rule::checkCutOff);
+    names.forEach(rule::checkFlapping);
+    rule.checkLinks();
+    return rule.findings;
+  }
+
+  private void checkRestarts(Member member) {
+    long measured = member.sample().restarts();
+    long crashes = crashes(member);
+    if (measured > 0) {
+      String evidence =
+          "it restarted %s %s".formatted(Words.count(measured, "time"), Words.period(member));
+      boolean flaps = measured >= FLAPS_MIN;
+      findings.add(
+          (flaps ? Cause.FLAPPING_MEMBER : Cause.MEMBER_RESTARTED)
+              .of(member.name(), flaps, evidence));
+      unexplained.removeIf(link -> link.touches(member.name()) && !link.down());
+    } else if (crashes >= FLAPS_MIN) {
+      blame(
+          Cause.FLAPPING_MEMBER,
+          member.name(),
+          true,
+          "its log has %d starts without a shutdown before them".formatted(crashes));
+    }
+  }
+
+  private static long crashes(Member member) {
+    long crashes = 0;
+    boolean running = false;
+    for (LogEvent event : member.log()) {
+      crashes += running && event.kind() == Kind.STARTED ? 1 : 0;
+      running = event.kind() == Kind.STARTED || (running && event.kind() != Kind.STOPPING);
+    }
+    return crashes;
+  }
+
+  /// A member to which no peer is connected, and which reports no lost connection itself.
+  private void checkUnreachable(String name) {
+    List<Link> toward = select(links, link -> link.to().equals(name));
+    List<Link> own = select(links, link -> link.from().equals(name));
+    if (toward.isEmpty()
+        || !toward.stream().allMatch(Link::down)
+        || own.stream().anyMatch(Link::down)) {
+      return;
+    }
+    Optional<Member> member = member(name);
+    String failure = member.map(one -> one.sample().failure()).orElse("");
+    String peers =
+        names(toward, name) + (toward.size() == 1 ? " has" : " have") + " no connection to it";
+    if (!failure.isEmpty()) {
+      blame(
+          Cause.MEMBER_UNREACHABLE,
+          name,
+          !member.orElseThrow().learner(),
+          "%s, and it does not respond: %s".formatted(peers, failure));
+      return;
+    }
+    if (member.filter(one -> one.sample().seconds() > 0).isPresent()) {
+      blame(Cause.MEMBER_CUT_OFF, name, true, "it runs, but " + peers);
+      return;
+    }
+    if (!own.isEmpty()) {
+      blame(
+          Cause.MEMBER_UNREACHABLE,
+          name,
+          true,
+          peers + ". Its own input does not show that, so it has stopped or is cut off");
+      return;
+    }
+    boolean mayBeRemoved =
+        !cluster.listed()
+            && cluster.members().stream()
+                .anyMatch(one -> one.hasMetrics() && !one.sample().last().has(Metric.KNOWN_PEERS));
+    // If the other members make an odd number of at least three, it was probably replaced.
+    long connected =
+        select(links, link -> link.from().equals(toward.getFirst().from()) && !link.down()).size();
+    blame(
+        Cause.MEMBER_UNREACHABLE,
+        name,
+        !(mayBeRemoved && connected > 0 && connected % 2 == 0),
+        "%s. Without its own metrics or log, a member that is down%s and a broken link look alike"
+            .formatted(peers, mayBeRemoved ? ", one that was removed" : ""));
+  }
+
+  /// A member that is frozen keeps its connections, but answers neither the leader nor the sampler.
+  private void checkSilent(String name) {
+    Optional<Member> member =
+        member(name)
+            .filter(one -> !one.sample().failure().isEmpty())
+            .filter(one -> !one.sample().responds() || Delays.of(one.sample()).stalls().isEmpty());
+    List<Link> toward = select(unexplained, link -> link.to().equals(name));
+    if (member.isEmpty() || toward.isEmpty() || toward.stream().anyMatch(Link::down)) {
+      return;
+    }
+    List<Member> leaders =
+        cluster.members().stream()
+            .filter(one ->
+                one.sample().seconds() >= SILENT_SECONDS / 2.0 && one.sample().failure().isEmpty())
+            .filter(one -> one.sample().last().value(Metric.IS_LEADER) > 0)
+            .toList();
+    if (!leaders.isEmpty()
+        && leaders.stream()
+            .allMatch(leader ->
+                leader
+                        .sample()
+                        .latestIncrease(SILENT_SECONDS)
+                        .value(Metric.RECEIVED_BYTES, member.get().id())
+                    == 0)) {
+      blame(
+          Cause.MEMBER_UNREACHABLE,
+          name,
+          !member.get().learner(),
+          "the leader receives nothing from it, and it does not respond: %s. Its connections are open, so a frozen process, a lack of CPU, a hung disk and dropped packets look alike"
+              .formatted(member.get().sample().failure()));
+    }
+  }
+
+  private void checkCutOff(String name) {
+    List<Link> own = select(unexplained, link -> link.from().equals(name));
+    if (own.size() >= 2 && own.stream().allMatch(Link::down)) {
+      blame(
+          Cause.MEMBER_CUT_OFF,
+          name,
+          true,
+          "it runs, but has no connection to " + names(own, name));
+    }
+  }
+
+  private void checkFlapping(String name) {
+    List<Link> touching = select(unexplained, link -> link.touches(name));
+    List<Link> lost = select(touching, link -> link.outages() > 0);
+    long peers = lost.stream().map(Link::name).distinct().count();
+    if (peers < 2 || peers < touching.stream().map(Link::name).distinct().count()) {
+      return;
+    }
+    // If the other links fail too, this member is no worse than the others.
+    long outages = lost.stream().mapToLong(Link::outages).max().orElseThrow();
+    if (select(unexplained, link -> !link.touches(name)).stream()
+        .allMatch(link -> 2 * link.outages() <= outages)) {
+      blame(
+          Cause.FLAPPING_MEMBER,
+          name,
+          flaps(lost),
+          "its connections to %s were lost %s. Restarts, pauses of 5 s and network failures look alike"
+              .formatted(names(lost, name), outages == 1 ? "once" : "up to " + outages + " times"));
+    }
+  }
+
+  private void checkLinks() {
+    select(unexplained, link -> link.down() || link.outages() > 0).stream()
+        .collect(Collectors.groupingBy(Link::name))
+        .forEach((name, ends) -> findings.add(brokenLink(name, ends)));
+  }
+
+  private Finding brokenLink(String name, List<Link> ends) {
+    List<Link> down = select(ends, Link::down);
+    if (!down.isEmpty()) {
+      Link link = down.getFirst();
+      return Cause.BROKEN_LINK.of(
+          name,
+          true,
+          down.size() > 1
+              ? "both members run, and neither has a connection to the other"
+              : "%s has no connection to %s".formatted(link.from(), link.to()));
+    }
+    long outages = ends.stream().mapToLong(Link::outages).max().orElseThrow();
+    return Cause.BROKEN_LINK.of(
+        name,
+        flaps(ends),
+        "the connection was lost %s. A network failure, and a restart or a pause of 5 s at either end, look alike"
+            .formatted(Words.count(outages, "time")));
+  }
+
+  /// Outages in a whole uptime or log may be far apart, so more of them are needed.
+  private boolean flaps(List<Link> lost) {
+    return lost.stream()
+        .anyMatch(link -> {
+          Member member = member(link.from()).orElseThrow();
+          return link.down()
+              || (!member.sample().isTotals()
+                  && link.outages() >= (member.hasMetrics() ? FLAPS_MIN : 2 * FLAPS_MIN));
+        });
+  }
+
+  private void blame(Cause cause, String member, boolean harmful, String evidence) {
+    findings.add(cause.of(member, harmful, evidence));
+    unexplained.removeIf(link -> link.touches(member));
+  }
+
+  private Optional<Member> member(String name) {
+    return cluster.members().stream().filter(one -> one.name().equals(name)).findFirst();
+  }
+
+  private static List<Link> select(List<Link> links, Predicate<Link> wanted) {
+    return links.stream().filter(wanted).toList();
+  }
+
+  /// The members at the other ends.
+  static String names(List<Link> links, String member) {
+    return links.stream()
+        .map(link -> link.from().equals(member) ? link.to() : link.from())
+        .distinct()
+        .sorted()
+        .collect(Collectors.joining(" and "));
+  }
+}

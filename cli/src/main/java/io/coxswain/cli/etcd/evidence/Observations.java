@@ -1,0 +1,102 @@
+package io.coxswain.cli.etcd.evidence;
+
+import io.coxswain.api.text.SafeText;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// All that was observed of a cluster.
+///
+/// @param listed whether `members` is the cluster's member list. Otherwise there may be more.
+/// @param alarms the alarms in etcd's status, such as `NOSPACE`
+/// @param usesAuth whether etcd is known to have authentication enabled
+/// @param notes remarks about input that is missing
+public record Observations(
+    List<Member> members,
+    boolean listed,
+    List<String> alarms,
+    boolean usesAuth,
+    List<String> notes) {
+  private static final int NAME_CHARS_MAX = 100;
+
+  public static Observations of(List<Member> members, List<String> notes) {
+    return new Observations(members, false, List.of(), false, notes);
+  }
+
+  /// Adds the observations of another source. Members with the same ID are merged, and this
+  /// source's name and metrics are preferred.
+  public Observations plus(Observations other) {
+    Map<String, Member> merged = new LinkedHashMap<>();
+    Stream.concat(members.stream(), other.members.stream())
+        .forEach(one ->
+            merged.merge(one.id().isEmpty() ? one.name() : one.id(), one, Observations::merge));
+    return new Observations(
+        withDistinctNames(List.copyOf(merged.values())),
+        listed,
+        alarms,
+        usesAuth,
+        Stream.concat(notes.stream(), other.notes.stream()).toList());
+  }
+
+  /// Findings refer to members by name. etcd allows equal names of any length and with any character.
+  private static List<Member> withDistinctNames(List<Member> members) {
+    Map<String, Long> uses =
+        members.stream()
+            .collect(Collectors.groupingBy(Observations::safeName, Collectors.counting()));
+    return members.stream()
+        .map(one -> {
+          boolean shared = uses.getOrDefault(safeName(one), 0L) > 1 && !one.id().isEmpty();
+          String name = safeName(one) + (shared ? "/" + one.id() : "");
+          return new Member(
+              one.id(),
+              name,
+              one.learner(),
+              one.clientUrls(),
+              one.settings(),
+              one.sample(),
+              one.log());
+        })
+        .sorted(Comparator.comparing(Member::name))
+        .toList();
+  }
+
+  private static String safeName(Member member) {
+    return SafeText.line(member.name(), NAME_CHARS_MAX);
+  }
+
+  private static Member merge(Member first, Member second) {
+    Map<String, String> settings = new HashMap<>(second.settings());
+    settings.putAll(first.settings());
+    return new Member(
+        first.id(),
+        first.name(),
+        first.learner() || second.learner(),
+        first.clientUrls().isEmpty() ? second.clientUrls() : first.clientUrls(),
+        settings,
+        first.hasMetrics() || !second.hasMetrics() ? first.sample() : second.sample(),
+        LogEvent.inOrder(Stream.concat(first.log().stream(), second.log().stream()).toList()));
+  }
+
+  /// The alarms that etcd's status or any member's latest metrics report.
+  public List<String> activeAlarms() {
+    return Stream.of("NOSPACE", "CORRUPT")
+        .filter(alarm ->
+            alarms.contains(alarm)
+                || members.stream()
+                    .anyMatch(one -> one.sample().last().value(Metric.ALARMS, alarm) > 0))
+        .toList();
+  }
+
+  /// The name of the member with this ID, or else the ID.
+  public String nameOf(String id) {
+    return members.stream()
+        .filter(one -> one.id().equals(id))
+        .map(Member::name)
+        .findFirst()
+        .orElse(id);
+  }
+}

@@ -1,0 +1,75 @@
+package io.coxswain.cli.etcd.analysis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.coxswain.cli.etcd.evidence.Metric;
+import io.coxswain.cli.etcd.evidence.Observations;
+import io.coxswain.operator.schema.StoreClusterReader;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class MigrationTest {
+  private final PlayedEtcd etcd = new PlayedEtcd();
+
+  private Migration migration() {
+    Observations cluster = etcd.observe();
+    return Migration.of("config", cluster, PlayedEtcd.diagnose(cluster));
+  }
+
+  /// The spec, which the operator must accept.
+  private static JsonNode spec(Migration migration) {
+    JsonNode spec = new ObjectMapper().valueToTree(migration.storeCluster()).path("spec");
+    assertThat(StoreClusterReader.parseSpec(spec).problems()).isEmpty();
+    return spec;
+  }
+
+  @Test
+  void aSmallClusterKeepsItsQuota() {
+    Migration migration = migration();
+
+    JsonNode spec = spec(migration);
+    assertThat(migration.blockers()).isEmpty();
+    assertThat(spec.at("/store/quota").asText()).isEqualTo("2Gi");
+    assertThat(spec.at("/storage/size").asText()).isEqualTo("5Gi");
+    assertThat(spec.at("/pod/resources/limits/memory").asText()).isEqualTo("768Mi");
+    assertThat(spec.at("/import/endpoints"))
+        .extracting(JsonNode::asText)
+        .containsExactly("http://a:2379", "http://b:2379", "http://c:2379");
+    assertThat(spec.has("tls")).isFalse();
+  }
+
+  @Test
+  void theSizesFollowTheDataAndTheLoad() {
+    etcd.a.set(Metric.SIZE_IN_USE, 6e9);
+    etcd.a.set(Metric.KEYS, 2e6);
+    etcd.a.set(Metric.AUTH_REVISION, 7);
+    etcd.a.settings.put("max-txn-ops", "1024");
+    etcd.eachSecond(_ -> etcd.a.add(Metric.COMMITTED, "", 1400));
+    etcd.c.learner = true;
+
+    JsonNode spec = spec(migration());
+
+    assertThat(spec.at("/replicas").asInt()).isEqualTo(3);
+    assertThat(spec.at("/store/quota").asText()).isEqualTo("9Gi");
+    assertThat(spec.at("/store/maxTxnOps").asInt()).isEqualTo(1024);
+    assertThat(spec.at("/storage/size").asText()).isEqualTo("23Gi");
+    assertThat(spec.at("/pod/resources/requests/memory").asText()).isEqualTo("2048Mi");
+    assertThat(spec.at("/pod/resources/requests/cpu").asText()).isEqualTo("1500m");
+    assertThat(spec.at("/import/endpoints")).hasSize(2);
+    assertThat(spec.at("/import/credentialsSecretName").asText()).isEqualTo("config-import");
+    assertThat(spec.at("/tls/allowPlaintext").asBoolean()).isTrue();
+  }
+
+  @Test
+  void listsWhatBlocksTheImport() {
+    etcd.a.set(Metric.VERSION, "3.4.23", 1);
+    etcd.a.settings.putAll(Map.of("enable-v2", "true", "max-request-bytes", "10485760"));
+    etcd.all(one -> one.set(Metric.HAS_LEADER, 0));
+    etcd.alarms.add("NOSPACE");
+
+    assertThat(String.join("\n", migration().blockers()))
+        .contains("this is 3.4.23", "no leader", "NOSPACE", "above 2 MiB", "v2 API");
+  }
+}
