@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 /// The result of `timing`: a cluster's timeouts, and up to an hour of their history. Times are in
 /// RFC 3339, by this machine's clock.
 ///
+/// @param forEtcd the timeouts that etcd would need on the same links and disks; null if no
+///     member keeps a history
 /// @param tuned whether the leader changes the timeouts; otherwise it only recommends the target
 /// @param reason why the leader keeps the current timeouts; null unless tuning chose them
 /// @param target the recommended timeouts; null if the current ones fit the measurements, or
@@ -18,6 +20,7 @@ public record TimingReport(
     String cluster,
     String at,
     Timeouts current,
+    @Nullable Timeouts forEtcd,
     boolean tuned,
     @Nullable String reason,
     @Nullable Target target,
@@ -28,6 +31,8 @@ public record TimingReport(
     List<String> missing) {
 
   /// A heartbeat interval and an election timeout.
+  ///
+  /// @param etcdFlags the same values in the syntax of etcd's flags, which members accept too
   public record Timeouts(long heartbeatMillis, long electionMillis, String etcdFlags) {
     static Timeouts of(long heartbeatMillis, long electionMillis) {
       return new Timeouts(

@@ -9,6 +9,7 @@ import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.api.telemetry.TimingProposal;
 import io.coxswain.cli.cluster.Reply;
 import io.coxswain.cli.cluster.UserError;
+import io.coxswain.cli.etcd.analysis.TimeoutRule;
 import io.coxswain.cli.report.TimingReport.Epoch;
 import io.coxswain.cli.report.TimingReport.Point;
 import io.coxswain.cli.report.TimingReport.Series;
@@ -35,6 +36,9 @@ import java.util.stream.Stream;
 public final class TimingReports {
   /// Members whose histories begin within this time of each other count as started together.
   private static final Duration STARTED_TOGETHER = Duration.ofSeconds(30);
+
+  /// The samples that both ends of a link take in a minute.
+  private static final int LATEST_ROUND_TRIPS = 12;
 
   private final Instant now;
   private final DescribeResponse freshest;
@@ -79,21 +83,53 @@ public final class TimingReports {
             .max(Comparator.naturalOrder())
             .orElseThrow();
     TimingReports merged = new TimingReports(now, freshest, responses);
+    List<Series> roundTrips = merged.roundTrips();
+    List<Series> fsyncs =
+        merged.seriesPerMember(TimingSample::hasFsyncMillis, TimingSample::getFsyncMillis);
     return new TimingReport(
         cluster,
         formatTime(now),
         merged.currentEpoch().timeouts(),
+        fsyncs.isEmpty() ? null : merged.timeoutsForEtcd(roundTrips, fsyncs),
         freshest.getAssessment().getPolicy().getAutomatic(),
         toReportEpoch(merged.currentEpoch()).reason(),
         merged.targetTimeouts().orElse(null),
         merged.epochs(),
-        merged.roundTrips(),
+        roundTrips,
         merged.seriesPerMember(_ -> true, TimingSample::getPauseMillis),
-        merged.seriesPerMember(TimingSample::hasFsyncMillis, TimingSample::getFsyncMillis),
+        fsyncs,
         replies.stream()
             .flatMap(reply ->
                 merged.whyIncomplete(reply).map(why -> reply.member() + ": " + why).stream())
             .toList());
+  }
+
+  /// Applies etcd's rule to the voters' latest round trips, and to their fsyncs of the whole history.
+  private Timeouts timeoutsForEtcd(List<Series> roundTrips, List<Series> fsyncs) {
+    List<String> voters =
+        freshest.getMembership().getMembersList().stream()
+            .filter(member -> !member.getIsLearner())
+            .map(SiteLayout::nameOf)
+            .toList();
+    double roundTrip =
+        roundTrips.stream()
+            .filter(link -> voters.containsAll(link.members()))
+            .map(link -> seconds(link.points().reversed().stream().limit(LATEST_ROUND_TRIPS)))
+            .mapToDouble(latest -> TimeoutRule.longest(latest, latest.size() / 2 + 1))
+            .max()
+            .orElse(0);
+    List<Double> recurring =
+        fsyncs.stream()
+            .filter(disk -> voters.size() > 1 && voters.containsAll(disk.members()))
+            .map(
+                disk -> TimeoutRule.longest(seconds(disk.points().stream()), TimeoutRule.RECURRING))
+            .toList();
+    var advised = TimeoutRule.timeoutsFor(roundTrip, TimeoutRule.quorumFsync(recurring));
+    return Timeouts.of(advised.heartbeatMillis(), advised.electionMillis());
+  }
+
+  private static List<Double> seconds(Stream<Point> points) {
+    return points.map(point -> point.millis() / 1000).toList();
   }
 
   private boolean isOfThisCluster(MemberHistory member) {

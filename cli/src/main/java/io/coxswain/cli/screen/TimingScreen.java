@@ -45,7 +45,10 @@ public final class TimingScreen {
                     report.cluster(),
                     describe(report.current()),
                     report.tuned() ? "tuned by the leader" : "not tuned")));
-    appendLine("etcd flags", Tone.PLAIN, report.current().etcdFlags());
+    Timeouts forEtcd = report.forEtcd();
+    if (forEtcd != null) {
+      appendLine("etcd flags", Tone.PLAIN, forEtcd.etcdFlags());
+    }
     String reason = report.reason();
     if (reason != null && !reason.equals(report.epochs().getLast().reason())) {
       appendLine("Tuning basis", Tone.PLAIN, reason);

@@ -113,7 +113,7 @@ class TimingScreenTest {
         .isEqualTo(
             """
             shop/config: heartbeat 200 ms, election 2000 ms, tuned by the leader
-            etcd flags    --heartbeat-interval=200 --election-timeout=2000
+            etcd flags    --heartbeat-interval=160 --election-timeout=1600
 
             TIMEOUTS, each from 0 to its maximum                        NOW      MAX
               election             ▄▄▄▄▄▄▄▄▄▄▄▄▄▄▄▄▄▄▄▄▄▄▄▄▄▄▇▇▇▇▇  2000 ms  2000 ms
@@ -136,6 +136,33 @@ class TimingScreenTest {
             earlier       100/1000: set at bootstrap
             9m ago        100/1000 to 200/2000: 10 x the round trip of 160 ms
             """);
+  }
+
+  @Test
+  void theFlagsForEtcdCoverTheFsyncsOfAQuorum() {
+    for (int member = 0; member < 2; member++) {
+      assertThat(screen(Style.PLAIN)).contains("--election-timeout=1600");
+      for (int sample = 0; sample < 3; sample++) {
+        histories.get(member).orElseThrow().getSamplesBuilder(sample).setFsyncMillis(1900);
+      }
+    }
+
+    assertThat(screen(Style.PLAIN))
+        .contains("heartbeat 200 ms, election 2000 ms")
+        .contains("etcd flags    --heartbeat-interval=160 --election-timeout=4000");
+  }
+
+  @Test
+  void theFlagsForEtcdAreAtLeastItsDefaultsAndNeedMeasurements() {
+    histories.forEach(history ->
+        history
+            .orElseThrow()
+            .getSamplesBuilderList()
+            .forEach(TimingSample.Builder::clearRoundTrips));
+    assertThat(screen(Style.PLAIN)).contains("--heartbeat-interval=100 --election-timeout=1000");
+
+    histories.replaceAll(_ -> Optional.empty());
+    assertThat(screen(Style.PLAIN)).doesNotContain("etcd flags");
   }
 
   @Test
@@ -176,7 +203,7 @@ class TimingScreenTest {
 
     assertThat(screen(Style.PLAIN))
         .contains(
-            "--heartbeat-interval=200 --election-timeout=2000",
+            "heartbeat 200 ms, election 2000 ms",
             "200/2000: " + REASON,
             "config-2: version 0.1.0 keeps no history. Upgrade it")
         .doesNotContain("ROUND TRIP");
