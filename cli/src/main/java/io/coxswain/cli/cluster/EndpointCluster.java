@@ -20,25 +20,62 @@ public final class EndpointCluster implements Cluster {
       " A member that is sick or cut off from the quorum cannot check a password, so specify the"
           + " endpoints of all members, or use a client certificate.";
 
-  private final boolean hasPassword;
+  private final Map<String, String> credentials;
+  private final boolean verifiesServer;
   private final List<Address> given;
   private final Members members;
 
   /// @param endpoints in etcdctl's format; the scheme defaults to https if certificates are given
-  public EndpointCluster(List<String> endpoints, Map<String, String> credentials) {
+  /// @param secure whether the scheme defaults to https also without certificates
+  public EndpointCluster(
+      List<String> endpoints,
+      Map<String, String> credentials,
+      boolean secure,
+      boolean verifiesServer) {
+    this(parseEndpoints(endpoints, credentials, secure), credentials, verifiesServer);
+  }
+
+  private EndpointCluster(
+      List<Address> given, Map<String, String> credentials, boolean verifiesServer) {
+    this.given = given;
+    this.credentials = credentials;
+    this.verifiesServer = verifiesServer;
+    this.members = new Members(clientCredentials(credentials, verifiesServer), null);
+  }
+
+  /// @param credentials the entries that the flags for certificates and the user have set
+  public static ClientCredentials clientCredentials(
+      Map<String, String> credentials, boolean verifiesServer) {
+    ClientCredentials verifying = ClientCredentials.of("--cacert and --cert", credentials);
+    return verifiesServer ? verifying : verifying.withoutServerVerification();
+  }
+
+  /// The same endpoints with connections of their own, which do not log in. The caller closes it.
+  public EndpointCluster withoutLogin() {
+    Map<String, String> anonymous = new HashMap<>(credentials);
+    anonymous.remove(ClientCredentials.USERNAME);
+    anonymous.remove(ClientCredentials.PASSWORD);
+    return new EndpointCluster(given, anonymous, verifiesServer);
+  }
+
+  public boolean hasPassword() {
+    return credentials.containsKey(ClientCredentials.PASSWORD);
+  }
+
+  private static List<Address> parseEndpoints(
+      List<String> endpoints, Map<String, String> credentials, boolean secure) {
     boolean tls =
-        credentials.containsKey(ClientCredentials.CA_CERTIFICATE)
+        secure
+            || credentials.containsKey(ClientCredentials.CA_CERTIFICATE)
             || credentials.containsKey(ClientCredentials.CERTIFICATE);
-    hasPassword = credentials.containsKey(ClientCredentials.PASSWORD);
-    given = endpoints.stream().map(one -> parseEndpoint(one.strip(), tls)).toList();
-    members = new Members(ClientCredentials.of("--cacert and --cert", credentials), null);
+    return endpoints.stream().map(one -> parseEndpoint(one.strip(), tls)).toList();
   }
 
   private static Address parseEndpoint(String endpoint, boolean tls) {
     String url = endpoint.contains("://") ? endpoint : (tls ? "https://" : "http://") + endpoint;
     return Address.of(
         endpoint,
-        parse(url)
+        parseUrl(url)
             .orElseThrow(() ->
                 new UserError(
                     "'%s' is not a valid endpoint. Use a comma-separated list of addresses such as"
@@ -46,10 +83,12 @@ public final class EndpointCluster implements Cluster {
                     endpoint)));
   }
 
-  private static Optional<URI> parse(String url) {
+  /// Returns empty unless the text is an http or https URL with a host.
+  public static Optional<URI> parseUrl(String url) {
     try {
       return Optional.of(URI.create(url))
-          .filter(uri -> uri.getHost() != null && url.matches("https?://.*"));
+          .filter(uri ->
+              uri.getHost() != null && uri.getPort() <= 65_535 && url.matches("https?://.*"));
     } catch (IllegalArgumentException malformed) {
       return Optional.empty();
     }
@@ -70,7 +109,7 @@ public final class EndpointCluster implements Cluster {
           "no member responds.%s\n"
               + "Check that each endpoint has the client port and the right scheme (http or"
               + " https).%s",
-          Reply.describeFailures(replies), hasPassword ? LOGIN_NEEDS_QUORUM : "");
+          Reply.describeFailures(replies), hasPassword() ? LOGIN_NEEDS_QUORUM : "");
     }
     if (responses.stream().map(one -> one.getIdentity().getClusterId()).distinct().count() > 1) {
       throw new UserError(
@@ -108,7 +147,7 @@ public final class EndpointCluster implements Cluster {
         .sorted(
             Comparator.comparingLong(
                 url -> all.stream().filter(one -> one.getClientURLsList().contains(url)).count()))
-        .flatMap(url -> parse(url).stream())
+        .flatMap(url -> parseUrl(url).stream())
         .findFirst();
   }
 

@@ -10,6 +10,9 @@ import java.util.concurrent.CompletionException;
 
 /// Converts exceptions into messages that tell the user what to do.
 public final class ErrorMessages {
+  public static final String NOT_IMPLEMENTED =
+      "the server does not implement this request: it is etcd or an older version of Coxswain";
+
   private ErrorMessages() {}
 
   public static String of(Throwable failure) {
@@ -45,7 +48,6 @@ public final class ErrorMessages {
   }
 
   private static String describeMemberError(StatusRuntimeException call) {
-    String causeMessage = Failures.describe(Throwables.getRootCause(call));
     if (Failures.hasWireError(call, WireError.USER_EMPTY)) {
       return "authentication is required: add --user NAME:PASSWORD, or --cert and --key";
     }
@@ -53,9 +55,13 @@ public final class ErrorMessages {
       return "permission denied: this command requires a user with the root role";
     }
     if (Failures.isUnimplemented(call)) {
-      return "the server does not implement this request: it is etcd or an older version of"
-          + " Coxswain";
+      return NOT_IMPLEMENTED;
     }
+    return explainConnectionFailure(Failures.describe(Throwables.getRootCause(call)));
+  }
+
+  /// @param causeMessage the message of the failure's root cause
+  public static String explainConnectionFailure(String causeMessage) {
     if (causeMessage.contains("certification path") || causeMessage.contains("trust anchors")) {
       return "the server certificate is signed by an unknown CA: add --cacert FILE";
     }

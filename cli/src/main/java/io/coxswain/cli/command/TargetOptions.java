@@ -80,6 +80,25 @@ final class TargetOptions {
       description = "User to authenticate as. Omit the password for a user in spec.auth.users.")
   @Nullable String user;
 
+  @Option(
+      names = "--password",
+      scope = INHERIT,
+      paramLabel = "PASSWORD",
+      description = "Password of --user, if that has none.")
+  @Nullable String password;
+
+  @Option(
+      names = "--insecure-skip-tls-verify",
+      scope = INHERIT,
+      description = "With --endpoints, accept any server certificate.")
+  @Nullable Boolean skipVerification;
+
+  @Option(
+      names = "--insecure-transport",
+      scope = INHERIT,
+      description = "If false, an endpoint without a scheme uses https. Default: true.")
+  @Nullable Boolean insecureTransport;
+
   /// @param environment supplies the `ETCDCTL_` variables, which apply if no StoreCluster is named
   TargetOptions(Map<String, String> environment) {
     this.environment = environment;
@@ -92,9 +111,30 @@ final class TargetOptions {
       throw new UserError("specify a StoreCluster (%s) or --endpoints, not both.", name);
     }
     Optional<String> urls = name == null ? endpointUrls() : Optional.empty();
-    return urls.isPresent()
-        ? new EndpointCluster(List.of(urls.get().split(",", -1)), credentials(environment))
-        : openKubernetes(name, "");
+    return urls.isPresent() ? openEndpoints(urls.get()) : openKubernetes(name, "");
+  }
+
+  EndpointCluster openEndpoints(String urls) {
+    return new EndpointCluster(
+        List.of(urls.split(",", -1)),
+        credentials(environment),
+        !isSet(insecureTransport, "INSECURE_TRANSPORT", true),
+        verifiesServer());
+  }
+
+  /// The credentials for members outside Kubernetes.
+  ClientCredentials clientCredentials() {
+    return EndpointCluster.clientCredentials(credentials(environment), verifiesServer());
+  }
+
+  private boolean verifiesServer() {
+    return !isSet(skipVerification, "INSECURE_SKIP_TLS_VERIFY", false);
+  }
+
+  private boolean isSet(@Nullable Boolean flag, String variable, boolean otherwise) {
+    return flagOrVariable(flag == null ? null : flag.toString(), variable)
+        .map(value -> value.matches("(?i)1|t|true"))
+        .orElse(otherwise);
   }
 
   /// Whether the flags or variables select members by their endpoints instead of a StoreCluster.
@@ -172,10 +212,15 @@ final class TargetOptions {
         .map(login -> login.split(":", 2))
         .ifPresent(parts -> {
           entries.put(ClientCredentials.USERNAME, parts[0]);
-          flagOrVariable(parts.length > 1 ? parts[1] : null, "PASSWORD", variables)
-              .ifPresent(password -> entries.put(ClientCredentials.PASSWORD, password));
+          flagOrVariable(parts.length > 1 ? parts[1] : password, "PASSWORD", variables)
+              .ifPresent(value -> entries.put(ClientCredentials.PASSWORD, value));
         });
     return entries;
+  }
+
+  /// The value of a flag, or else of its `ETCDCTL_` variable.
+  Optional<String> flagOrVariable(@Nullable String flag, String variable) {
+    return flagOrVariable(flag, variable, environment);
   }
 
   private static Optional<String> flagOrVariable(

@@ -109,6 +109,14 @@ public record Terminal(
     err.flush();
   }
 
+  /// Replaces the current line of stderr. Prints nothing if the session is not interactive.
+  public void redrawProgress(String line) {
+    if (keyboard != null) {
+      err.print("\r" + line + "\033[K");
+      err.flush();
+    }
+  }
+
   /// Prompts for confirmation, and throws unless the user types `word`.
   ///
   /// @param warning the warning that states the operation's consequences

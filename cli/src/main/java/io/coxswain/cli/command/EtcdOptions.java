@@ -1,0 +1,147 @@
+package io.coxswain.cli.command;
+
+import io.coxswain.cli.cluster.EndpointCluster;
+import io.coxswain.cli.cluster.Members;
+import io.coxswain.cli.cluster.UserError;
+import io.coxswain.cli.etcd.evidence.Timeouts;
+import io.coxswain.cli.etcd.input.GoDuration;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The flags of `diagnose` that apply only to a plain etcd cluster.
+final class EtcdOptions {
+  private static final int SECONDS_DEFAULT = 60;
+  private static final int SECONDS_MAX = 900;
+
+  @Option(
+      names = "--metrics",
+      arity = "1..*",
+      paramLabel = "URL|FILE",
+      description = "For etcd: metrics URLs to sample, or files with saved metrics. - reads stdin.")
+  List<String> metrics = new ArrayList<>();
+
+  @Option(
+      names = "--logs",
+      arity = "1..*",
+      paramLabel = "FILE",
+      description = "For etcd: files with its logs. - reads stdin.")
+  List<String> logs = new ArrayList<>();
+
+  @Option(
+      names = "--seconds",
+      paramLabel = "N",
+      description = "For etcd: how long to sample. Default: 60.")
+  @Nullable Integer seconds;
+
+  @Option(
+      names = "--heartbeat-interval",
+      paramLabel = "MS",
+      description = "For etcd: its current heartbeat interval, if the command cannot find it.")
+  @Nullable Long heartbeat;
+
+  @Option(
+      names = "--election-timeout",
+      paramLabel = "MS",
+      description = "For etcd: its current election timeout, if the command cannot find it.")
+  @Nullable Long election;
+
+  @Option(
+      names = "--store-cluster",
+      paramLabel = "NAME",
+      description =
+          "For etcd: print a StoreCluster of this name that imports it, and what would block that."
+              + " The diagnosis goes to stderr.")
+  @Nullable String storeCluster;
+
+  @Option(
+      names = {"--dial-timeout", "--command-timeout"},
+      paramLabel = "DURATION",
+      description = "For etcd: the deadline of each request, such as 10s. At least 5s.")
+  List<String> requestTimeouts = new ArrayList<>();
+
+  /// The longest of etcdctl's two timeouts and the default.
+  Duration requestTimeout(TargetOptions target) {
+    double seconds = Members.DESCRIBE_TIMEOUT.toSeconds();
+    List<String> given = new ArrayList<>(requestTimeouts);
+    target.flagOrVariable(null, "DIAL_TIMEOUT").ifPresent(given::add);
+    target.flagOrVariable(null, "COMMAND_TIMEOUT").ifPresent(given::add);
+    for (String text : given) {
+      if (GoDuration.seconds(text) == 0 && requestTimeouts.contains(text)) {
+        throw new UserError("'%s' is not a valid timeout. Use a duration such as 10s.", text);
+      }
+      seconds = Math.clamp(GoDuration.seconds(text), seconds, SECONDS_MAX);
+    }
+    return Duration.ofMillis(Math.round(1000 * seconds));
+  }
+
+  /// Whether the user passed input that only etcd has.
+  boolean hasInput() {
+    return !metrics.isEmpty() || !logs.isEmpty();
+  }
+
+  boolean isUsed() {
+    return hasInput()
+        || Stream.of(seconds, heartbeat, election, storeCluster).anyMatch(Objects::nonNull);
+  }
+
+  void validate() {
+    if (seconds() < 1 || seconds() > SECONDS_MAX) {
+      throw new UserError("--seconds must be from 1 to %d.", SECONDS_MAX);
+    }
+    if (timeouts().filter(given -> !given.acceptedByEtcd()).isPresent()) {
+      throw new UserError(
+          "etcd does not start with %s. Both are in milliseconds, and the election timeout is from"
+              + " five heartbeat intervals to 50000.",
+          timeouts().orElseThrow().flags());
+    }
+    if (storeCluster != null && !storeCluster.matches("[a-z]([-a-z0-9]{0,38}[a-z0-9])?")) {
+      throw new UserError(
+          "--store-cluster needs a name of up to 40 lower-case letters, digits and dashes, such as"
+              + " config.");
+    }
+    if (logs.stream().anyMatch(EtcdOptions::isUrl)) {
+      throw new UserError("--logs takes files. Pass a URL with --metrics or --endpoints.");
+    }
+  }
+
+  int seconds() {
+    return Objects.requireNonNullElse(seconds, SECONDS_DEFAULT);
+  }
+
+  Optional<Timeouts> timeouts() {
+    return heartbeat == null && election == null
+        ? Optional.empty()
+        : Optional.of(
+            new Timeouts(
+                Objects.requireNonNullElse(heartbeat, Timeouts.DEFAULT.heartbeatMillis()),
+                Objects.requireNonNullElse(election, Timeouts.DEFAULT.electionMillis())));
+  }
+
+  List<String> files() {
+    return Stream.concat(logs.stream(), metrics.stream()).filter(source -> !isUrl(source)).toList();
+  }
+
+  List<URI> metricsUrls() {
+    return metrics.stream()
+        .filter(EtcdOptions::isUrl)
+        .flatMap(urls -> Stream.of(urls.split(",", -1)))
+        .map(url ->
+            EndpointCluster.parseUrl(url.strip())
+                .orElseThrow(() ->
+                    new UserError(
+                        "'%s' is not a valid metrics URL, such as http://10.0.0.1:2381/metrics.",
+                        url)))
+        .toList();
+  }
+
+  private static boolean isUrl(String source) {
+    return source.contains("://");
+  }
+}

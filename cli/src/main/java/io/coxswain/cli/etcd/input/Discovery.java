@@ -1,0 +1,263 @@
+package io.coxswain.cli.etcd.input;
+
+import io.coxswain.api.etcd.Member;
+import io.coxswain.cli.cluster.EndpointCluster;
+import io.coxswain.cli.cluster.Members.Address;
+import io.coxswain.cli.cluster.Reply;
+import io.coxswain.cli.cluster.UserError;
+import io.coxswain.cli.etcd.evidence.Metric;
+import io.coxswain.cli.etcd.evidence.Scrape;
+import io.coxswain.client.Failures;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Finds etcd's members and a URL for the metrics of each. A URL belongs to the member whose ID is in
+/// its metrics, because an advertised URL may be a load balancer or `localhost`.
+public final class Discovery {
+  private static final int MEMBERS_MAX = 100;
+  private static final int URLS_PER_MEMBER_MAX = 4;
+  private static final Pattern WILDCARD = Pattern.compile("0\\.0\\.0\\.0|\\[::]");
+  private static final Pattern LOOPBACK = Pattern.compile("localhost|127\\.[\\d.]+|\\[::1]");
+
+  private final EtcdHttp http;
+  private final Map<URI, Reply<Scrape>> probed = new LinkedHashMap<>();
+  private final List<String> notes = new ArrayList<>();
+  private Membership membership = Membership.UNKNOWN;
+  private List<Target> targets = List.of();
+
+  private Discovery(EtcdHttp http) {
+    this.http = http;
+  }
+
+  /// @param cluster the given client endpoints, if there are any
+  /// @throws UserError if no member's metrics can be read
+  public static Discovery of(
+      Optional<EndpointCluster> cluster, List<URI> metricsUrls, EtcdHttp http) {
+    Discovery discovery = new Discovery(http);
+    List<Address> endpoints = cluster.map(EndpointCluster::entryAddresses).orElse(List.of());
+    List<URI> given =
+        Stream.concat(
+                endpoints.stream().flatMap(one -> one.url().stream()).map(Discovery::withPort),
+                metricsUrls.stream())
+            .toList();
+    discovery.probe(given);
+    if (discovery.probed.values().stream()
+        .allMatch(reply -> reply.failure().equals(Failures.TIMED_OUT))) {
+      // On a busy machine, loading the HTTP client can use up the first deadline.
+      discovery.probed.clear();
+      discovery.probe(given);
+    }
+    if (cluster.isPresent()) {
+      List<Address> respondingFirst =
+          endpoints.stream()
+              .sorted(
+                  Comparator.comparing(
+                      one -> discovery.idAt(withPort(one.url().orElseThrow())).isEmpty()))
+              .toList();
+      discovery.membership = Membership.fetch(cluster.get(), respondingFirst, http.timeout());
+    }
+    discovery.findTargets(given);
+    return discovery;
+  }
+
+  /// Whether any of the endpoints serves the metrics of etcd, as a metrics port does without gRPC.
+  public static boolean servesEtcdMetrics(EndpointCluster cluster, EtcdHttp http) {
+    Discovery discovery = new Discovery(http);
+    discovery.probe(
+        cluster.entryAddresses().stream()
+            .flatMap(one -> one.url().stream())
+            .map(Discovery::withPort)
+            .toList());
+    return discovery.probed.values().stream().anyMatch(reply -> reply.response().isPresent());
+  }
+
+  private void findTargets(List<URI> given) {
+    List<Member> listed = membership.members();
+    if (listed.size() > MEMBERS_MAX) {
+      throw new UserError(
+          "the member list has more than %d members. Check that the endpoints are etcd's.",
+          MEMBERS_MAX);
+    }
+    List<String> ids = listed.stream().map(Discovery::idOf).toList();
+    for (URI url : given) {
+      if (!listed.isEmpty() && idAt(url).filter(id -> !ids.contains(id)).isPresent()) {
+        throw new UserError(
+            "%s belongs to a different cluster. Specify the URLs of one cluster.", url);
+      }
+    }
+    probe(
+        listed.stream()
+            .filter(member -> urlOf(idOf(member)).isEmpty())
+            .flatMap(member -> candidates(member).stream())
+            .toList());
+    if (probed.values().stream().allMatch(reply -> reply.response().isEmpty())) {
+      throw new UserError(
+          "cannot read the metrics of any etcd member.%s\n"
+              + "Check the scheme and the certificates. If etcd serves its metrics on another port,"
+              + " pass those URLs with --metrics.",
+          Reply.describeFailures(List.copyOf(probed.values())));
+    }
+    targets =
+        listed.isEmpty()
+            ? inParallel(
+                given.stream()
+                    .filter(url -> idAt(url).flatMap(this::urlOf).equals(Optional.of(url)))
+                    .distinct()
+                    .toList(),
+                this::unlisted)
+            : inParallel(listed, this::listed);
+    if (!membership.gap().isEmpty()) {
+      notes.add(membership.gap());
+    }
+    probed.forEach((url, reply) -> {
+      if (given.contains(url)
+          && reply.response().isEmpty()
+          && targets.stream().noneMatch(one -> one.url().equals(Optional.of(url)))) {
+        notes.add("%s was not sampled: %s.".formatted(url, reply.failure()));
+      }
+    });
+  }
+
+  private Target listed(Member member) {
+    String id = idOf(member);
+    // Keep trying a URL that does not respond, because the member may start during the sample.
+    Optional<URI> url =
+        urlOf(id)
+            .or(() ->
+                candidates(member).stream()
+                    .min(Comparator.comparing(one -> idAt(one).isPresent())));
+    List<String> clientUrls =
+        Stream.concat(
+                member.getClientURLsList().stream(),
+                urlOf(id).filter(candidates(member)::contains).map(URI::toString).stream())
+            .toList();
+    return new Target(
+        id,
+        member.getName().isEmpty() ? id : member.getName(),
+        member.getIsLearner(),
+        clientUrls,
+        url,
+        urlOf(id)
+            .flatMap(this::scrapeAt)
+            .map(scrape -> scrape.value(Metric.START_TIME))
+            .orElse(0.0),
+        urlOf(id).map(http::commandLine).orElse(List.of()));
+  }
+
+  private Target unlisted(URI url) {
+    Scrape scrape = scrapeAt(url).orElseThrow();
+    List<String> commandLine = http.commandLine(url);
+    return new Target(
+        scrape.info(Metric.ID).orElse(""),
+        Target.settings(commandLine)
+            .getOrDefault("name", url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort())),
+        scrape.value(Metric.IS_LEARNER) > 0,
+        // Only a client port serves the command line.
+        commandLine.isEmpty()
+            ? List.of()
+            : List.of(url.getScheme() + "://" + url.getRawAuthority()),
+        Optional.of(url),
+        scrape.value(Metric.START_TIME),
+        commandLine);
+  }
+
+  /// The advertised client URLs, and their ports on the hosts of the peer URLs. A local address is
+  /// dialled only if the member's peers reach it at one too.
+  static List<URI> candidates(Member member) {
+    List<String> peerHosts =
+        parse(member.getPeerURLsList())
+            .map(URI::getHost)
+            .filter(WILDCARD.asMatchPredicate().negate())
+            .toList();
+    boolean local = peerHosts.stream().anyMatch(LOOPBACK.asMatchPredicate());
+    Stream<URI> advertised =
+        parse(member.getClientURLsList())
+            .filter(url -> !WILDCARD.matcher(url.getHost()).matches())
+            .filter(url -> local || !LOOPBACK.matcher(url.getHost()).matches());
+    Stream<URI> derived =
+        parse(member.getClientURLsList())
+            .flatMap(url ->
+                peerHosts.stream()
+                    .map(host -> URI.create(url.getScheme() + "://" + host + ":" + url.getPort())));
+    return Stream.concat(advertised, derived).distinct().limit(URLS_PER_MEMBER_MAX).toList();
+  }
+
+  private static Stream<URI> parse(List<String> urls) {
+    return urls.stream()
+        .flatMap(url -> EndpointCluster.parseUrl(url).stream())
+        .map(Discovery::withPort);
+  }
+
+  /// A client URL without its path, and with etcd's port if it has none.
+  private static URI withPort(URI url) {
+    return URI.create(
+        url.getScheme() + "://" + url.getHost() + ":" + (url.getPort() < 0 ? 2379 : url.getPort()));
+  }
+
+  private void probe(List<URI> urls) {
+    List<URI> fresh = urls.stream().distinct().filter(url -> !probed.containsKey(url)).toList();
+    List<Reply<Scrape>> replies = inParallel(fresh, this::scrape);
+    for (int i = 0; i < fresh.size(); i++) {
+      probed.put(fresh.get(i), replies.get(i));
+    }
+  }
+
+  private Reply<Scrape> scrape(URI url) {
+    try {
+      return new Reply<>(url.toString(), Optional.of(http.scrape(url)), "", Optional.empty());
+    } catch (IOException failed) {
+      return Reply.failed(url.toString(), String.valueOf(failed.getMessage()));
+    }
+  }
+
+  private static <T, R> List<R> inParallel(List<T> inputs, Function<T, R> call) {
+    List<CompletableFuture<R>> pending =
+        inputs.stream()
+            .map(one ->
+                CompletableFuture.supplyAsync(() -> call.apply(one), Thread::startVirtualThread))
+            .toList();
+    return pending.stream().map(CompletableFuture::join).toList();
+  }
+
+  private Optional<Scrape> scrapeAt(URI url) {
+    return Optional.ofNullable(probed.get(url)).flatMap(Reply::response);
+  }
+
+  private Optional<String> idAt(URI url) {
+    return scrapeAt(url).map(scrape -> scrape.info(Metric.ID).orElse(""));
+  }
+
+  private Optional<URI> urlOf(String id) {
+    return probed.keySet().stream().filter(url -> idAt(url).equals(Optional.of(id))).findFirst();
+  }
+
+  private static String idOf(Member member) {
+    return Long.toHexString(member.getID());
+  }
+
+  List<Target> targets() {
+    return targets;
+  }
+
+  Membership membership() {
+    return membership;
+  }
+
+  List<String> notes() {
+    return notes;
+  }
+
+  public int memberCount() {
+    return targets.size();
+  }
+}

@@ -1,0 +1,11 @@
+/// **input — collects observations of a plain etcd cluster.**
+///
+/// It samples running members, reads the kernel's counters for those on this host, and parses saved
+/// metrics and logs. It sends etcd only `MemberList`, `Status` and HTTP `GET` requests, and logs in
+/// only if etcd demands it. All input is untrusted, so its size and the time to read it are bounded.
+///
+/// Start reading at [Discovery] and [Sampler] for running members, and at [SavedInput] for files.
+@NullMarked
+package io.coxswain.cli.etcd.input;
+
+import org.jspecify.annotations.NullMarked;
