@@ -48,6 +48,7 @@ nav:
   - Troubleshoot:
       - By symptom: docs/troubleshooting.md
       - Diagnosis: docs/diagnosis.md
+      - Diagnose etcd: docs/diagnose-etcd.md
       - Sick members: docs/sick-members.md
       - Error codes: docs/errors.md
       - Runbooks:
