@@ -207,6 +207,8 @@ class DiagnoseFilesTest {
             findings(start("a1", "a") + unhealthy + peer("peer became active", "b2") + unhealthy))
         .isEmpty();
     assertThat(findings((start("a1", "a") + stop).repeat(4))).isEmpty();
+    assertThat(findings(start("a1", "a") + start("b2", "b") + peer("peer became inactive", "a1")))
+        .isEmpty();
     assertThat(
             findings(
                 start("a1", "a") + stop + start("b2", "b") + peer("peer became inactive", "a1")))

@@ -17,6 +17,9 @@ import java.util.stream.Collectors;
 final class DistanceRule {
   private static final double SLOW_SECONDS = 0.03;
 
+  /// Saved metrics do not show the hosts' delays, so they need a margin for them.
+  private static final double UNCHECKED_SLOW_SECONDS = 0.06;
+
   /// A probe waits for each host several times: to connect, to send and to receive.
   private static final int HOST_DELAYS_PER_PROBE = 3;
 
@@ -53,7 +56,9 @@ final class DistanceRule {
         && ends(faster).stream().anyMatch(end -> !end.sample().responds())) {
       return Optional.empty();
     }
-    if (faster.roundTrip() >= SLOW_SECONDS + explainedByHosts(faster)) {
+    if (faster.roundTrip()
+        >= (hostsChecked(faster) ? SLOW_SECONDS : UNCHECKED_SLOW_SECONDS)
+            + explainedByHosts(faster)) {
       return Optional.of(faster);
     }
     // A proxy in front of one member delays only the connections toward it.
@@ -102,7 +107,7 @@ final class DistanceRule {
       List<Link> toward = links.stream().filter(link -> link.to().equals(name)).toList();
       if (member.sample().pings().isEmpty()
           && !toward.isEmpty()
-          && toward.stream().allMatch(link -> link.roundTrip() >= SLOW_SECONDS)
+          && toward.stream().allMatch(link -> link.roundTrip() >= UNCHECKED_SLOW_SECONDS)
           && slow.stream().noneMatch(link -> link.touches(name))) {
         String evidence =
             "round trips toward it take up to %s, while its own are fast. A lack of CPU, pauses and a proxy in front of it look alike"

@@ -46,7 +46,8 @@ final class LoggedLinks {
                 member.name(),
                 cluster.nameOf(peer.getKey()),
                 isDown(peer.getValue(), member.log().getLast()),
-                Math.max(0, outages(peer.getValue()) - shutdowns(peer.getKey(), cluster)),
+                Math.max(
+                    0, outages(peer.getValue()) - stops(peer.getKey(), peer.getValue(), cluster)),
                 0))
         .toList();
   }
@@ -70,10 +71,13 @@ final class LoggedLinks {
     return count(events, Kind.STREAM_LOST) == events.size() ? 1 : count(events, Kind.PEER_INACTIVE);
   }
 
-  private static long shutdowns(String id, Observations cluster) {
+  /// The peer's shutdowns. If all logs end as the connection is lost, the whole cluster was killed.
+  private static long stops(String id, List<LogEvent> events, Observations cluster) {
+    boolean lostAtEnd =
+        Set.of(Kind.PEER_INACTIVE, Kind.STREAM_LOST).contains(events.getLast().kind());
     return cluster.members().stream()
-        .filter(peer -> peer.id().equals(id))
-        .mapToLong(peer -> count(peer.log(), Kind.STOPPING))
+        .filter(peer -> peer.id().equals(id) && !peer.log().isEmpty())
+        .mapToLong(peer -> Math.max(count(peer.log(), Kind.STOPPING), lostAtEnd ? 1 : 0))
         .sum();
   }
 
