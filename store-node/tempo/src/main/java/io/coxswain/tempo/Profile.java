@@ -4,7 +4,8 @@ package io.coxswain.tempo;
 public enum Profile {
   /// Follows etcd's documented rules unless the leader keeps stalling.
   STANDARD(50, 10, 210),
-  /// Uses half as many round trips as etcd recommends, and changes the leader for a smaller gain.
+  /// Allows an election timeout of five round trips instead of etcd's ten, and so replaces a
+  /// stalled leader sooner.
   FAST(20, 5, 50);
 
   private final long heartbeatMillisMin;

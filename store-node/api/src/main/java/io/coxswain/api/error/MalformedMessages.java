@@ -27,11 +27,11 @@ public final class MalformedMessages {
   public static ServerServiceDefinition refusedBy(ServerServiceDefinition service) {
     ServerServiceDefinition.Builder all =
         ServerServiceDefinition.builder(service.getServiceDescriptor().getName());
-    service.getMethods().forEach(method -> all.addMethod(refusing(method)));
+    service.getMethods().forEach(method -> all.addMethod(withMalformedCheck(method)));
     return all.build();
   }
 
-  private static <Q, R> ServerMethodDefinition<Q, R> refusing(ServerMethodDefinition<Q, R> method) {
+  private static <Q, R> ServerMethodDefinition<Q, R> withMalformedCheck(ServerMethodDefinition<Q, R> method) {
     MethodDescriptor<Q, R> strict = method.getMethodDescriptor();
     boolean unary = strict.getType() == MethodType.UNARY;
     return ServerMethodDefinition.create(

@@ -59,6 +59,7 @@ final class CompactedChanges {
     }
   }
 
+  /// Reports the changes of the remaining keys, and returns the key at which a scan would continue.
   private ByteString scan(Channel fenced) throws IOException {
     Iterator<RangeStreamResponse> chunks =
         KVGrpc.newBlockingStub(fenced)

@@ -20,9 +20,8 @@ import java.util.OptionalLong;
 /// except for [#status()].
 public final class Replicator {
   /// The minimum size of the replay window, which limits the number of entries in one request. A
-  /// member applies a range deletion or a lease revocation only on its own, and drops the rest of
-  /// the request. The window shrinks at such an entry, so that a long run of them is not resent
-  /// with every request.
+  /// range deletion or a lease revocation needs a request of its own, so the member drops the
+  /// entries that follow it, and they must be resent. The window then shrinks, to resend fewer.
   private static final int WINDOW_MIN = 16;
 
   /// A step reads the log up to this many times, so that a standby that is catching up does not

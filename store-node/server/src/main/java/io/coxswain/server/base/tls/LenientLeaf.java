@@ -15,7 +15,7 @@ final class LenientLeaf extends ForwardingCertificate {
     super(leaf);
   }
 
-  /// Returns a copy of `chain` that starts with the view of its leaf.
+  /// Returns a copy of `chain` whose first certificate is wrapped in a [LenientLeaf].
   static X509Certificate[] replaceIn(X509Certificate[] chain) {
     // Not a clone, because the array may have a narrower element type.
     X509Certificate[] copy = new X509Certificate[chain.length];

@@ -52,7 +52,8 @@ public sealed interface ConsensusEvent {
 
   /// A membership change to append if it passes the safety checks.
   ///
-  /// @param check runs the checks on this lane against the current Raft status; must not block
+  /// @param check tests the change against the current Raft status. It runs in the [ConsensusLoop]
+  ///     and must not block.
   /// @param onVerdict receives the verdict. Allowed means appended, not committed.
   record ProposeChange(
       Function<RaftStatus, ReconfigCheck.Verdict> check, Consumer<ReconfigCheck.Verdict> onVerdict)

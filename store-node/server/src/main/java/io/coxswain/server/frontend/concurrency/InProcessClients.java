@@ -27,8 +27,8 @@ final class InProcessClients {
 
   /// @param services an in-process channel to the services
   /// @param caller the identity with which the calls are made
-  /// @param cleanup the permission to delete the caller's key after a failure, which is withdrawn
-  ///     if the client is redirected
+  /// @param cleanup permits deleting the lock or election key of a failed call. A redirect of the
+  ///     client withdraws that permission.
   InProcessClients(Channel services, CallerIdentity caller, WriteClaim cleanup) {
     this.cleanup = cleanup;
     this.channel = caller.attachTo(services);

@@ -113,8 +113,9 @@ public final class StandbyChanges {
   }
 
   /// Whether an entry of the primary needs a Raft entry of its own on the standby. A tenant change
-  /// does: applying it first writes all pending changes to the store, and those must not include
-  /// only a part of a Raft entry. For deletions, see [ForeignRequests#mayDeleteMany].
+  /// needs one, because all pending changes are written to the store before it is applied, and that
+  /// write must not contain half of a Raft entry. For deletions, see
+  /// [ForeignRequests#mayDeleteMany].
   private static boolean needsOwnEntry(PrimaryEntry entry) {
     return entry instanceof PrimaryEntry.Change(Request request)
         && (request.command() instanceof Command.ChangeTenants
