@@ -10,6 +10,7 @@ public final class ThesisScenarios implements LongConsumer {
     new ThesisChapter3Test().rejectsAppendsOfAnEarlierTerm();
     new ThesisChapter3Test().ignoresVotesOfAnEarlierTerm();
     new ThesisChapter4Test().aLearnerIgnoresTimeoutNow();
+    new ThesisChapter4Test().theRemovedVoterOfTwoNeverHasTheLongerLog(2);
     new ThesisChapter3Test().ignoresTimeoutNowWhileInstallingASnapshot();
   }
 }
