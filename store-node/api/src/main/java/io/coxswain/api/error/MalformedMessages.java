@@ -31,7 +31,8 @@ public final class MalformedMessages {
     return all.build();
   }
 
-  private static <Q, R> ServerMethodDefinition<Q, R> withMalformedCheck(ServerMethodDefinition<Q, R> method) {
+  private static <Q, R> ServerMethodDefinition<Q, R> withMalformedCheck(
+      ServerMethodDefinition<Q, R> method) {
     MethodDescriptor<Q, R> strict = method.getMethodDescriptor();
     boolean unary = strict.getType() == MethodType.UNARY;
     return ServerMethodDefinition.create(
