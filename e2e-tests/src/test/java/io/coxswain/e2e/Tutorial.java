@@ -60,7 +60,7 @@ final class Tutorial implements AutoCloseable {
   }
 
   private static String narrow(String text) {
-    return text.replaceAll(" +", " ");
+    return text.replaceAll("(?m)^ +", "").replaceAll(" +", " ");
   }
 
   @Override

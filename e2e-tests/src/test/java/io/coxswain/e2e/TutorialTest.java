@@ -12,6 +12,7 @@ class TutorialTest {
     assertThat(
             Tutorial.shows(List.of("NAME   AGE", "a-...  ..."), "warning\nNAME AGE\na-1      4s\n"))
         .isTrue();
+    assertThat(Tutorial.shows(List.of("KEYS  NAME", "1  a"), "  KEYS  NAME\n     1  a\n")).isTrue();
   }
 
   @Test
