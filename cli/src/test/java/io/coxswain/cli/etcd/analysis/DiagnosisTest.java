@@ -266,7 +266,11 @@ class DiagnosisTest {
               isolate(etcd, etcd.a, true);
               etcd.a.set(Metric.HAS_LEADER, 0);
               Stream.of(etcd.b, etcd.c).forEach(one -> one.failure = "refused");
-            }),
+            }));
+  }
+
+  static Stream<Arguments> flaps() {
+    return Stream.of(
         row(
             "a flapping network",
             "FlappingMember(c)",
@@ -364,7 +368,7 @@ class DiagnosisTest {
   }
 
   @ParameterizedTest
-  @MethodSource({"healthy", "disks", "hosts", "distances", "links", "others"})
+  @MethodSource({"healthy", "disks", "hosts", "distances", "links", "flaps", "others"})
   void namesTheCauseAndNothingElse(String findings, String advice, Consumer<PlayedEtcd> fault) {
     PlayedEtcd etcd = new PlayedEtcd();
     fault.accept(etcd);
