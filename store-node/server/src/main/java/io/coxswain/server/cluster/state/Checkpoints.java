@@ -43,10 +43,12 @@ public final class Checkpoints {
   /// otherwise a new one. The caller must pass it to [#keep] or [#delete]. Does not block.
   CompletableFuture<Checkpoint> acquire(long member, long minimumIndex) {
     Kept kept = keptByMember.get(member);
-    boolean reusable = kept != null && kept.checkpoint().metadata().index() >= minimumIndex;
-    return reusable && keptByMember.remove(member, kept)
-        ? CompletableFuture.completedFuture(kept.checkpoint())
-        : create();
+    if (kept != null
+        && kept.checkpoint().metadata().index() >= minimumIndex
+        && keptByMember.remove(member, kept)) {
+      return CompletableFuture.completedFuture(kept.checkpoint());
+    }
+    return create();
   }
 
   private CompletableFuture<Checkpoint> create() {
