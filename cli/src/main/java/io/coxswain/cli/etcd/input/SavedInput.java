@@ -69,7 +69,7 @@ public final class SavedInput {
     if (Files.size(path) > (long) TextLines.MEBIBYTES_MAX << 20) {
       throw TextLines.tooLarge(file);
     }
-    // Unlike the stream of a channel, this one can read a pipe such as <(kubectl logs ...).
+    // Unlike the stream of a channel, this one can read a pipe such as <(journalctl -u etcd).
     try (InputStream in = new FileInputStream(path.toFile())) {
       parse(file, in);
     }
@@ -109,7 +109,7 @@ public final class SavedInput {
   private static UserError notOfEtcd(String source) {
     return new UserError(
         "%s has neither metrics nor log lines of an etcd member. Save them with curl URL/metrics,"
-            + " journalctl -u etcd or kubectl logs.",
+            + " journalctl -u etcd, or the logs of its pod.",
         source);
   }
 
