@@ -27,12 +27,7 @@ class DialedCertificateOracleIT {
   /// Whether Coxswain accepts what etcd does not, or the reverse. `docs/etcd-differences.md` has the reasons.
   private static final Map<String, Boolean> DIFFERENCES =
       Map.of(
-          BY_NAME + "only the common name",
-          true,
-          BY_NAME + "the common name and an address",
-          true,
-          BY_NAME + "a partial wildcard",
-          true);
+          BY_NAME + "only the common name", true, BY_NAME + "the common name and an address", true);
 
   @TempDir Path directory;
   private final ClientCertificates certificates = new ClientCertificates();

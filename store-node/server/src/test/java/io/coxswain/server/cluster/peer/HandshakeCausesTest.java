@@ -96,6 +96,18 @@ class HandshakeCausesTest {
     }
   }
 
+  /// etcd rejects such a name, but release 0.3 accepts it.
+  @ParameterizedTest
+  @ValueSource(strings = {"secp256r1", "Ed25519"})
+  void aPartialWildcardIsAccepted(String key) throws IOException {
+    TlsContexts caller = member(leaf("caller").key(key).signedBy(root));
+    GeneralName name = new GeneralName(GeneralName.dNSName, "etcd*.stack.test");
+    int port = listen(Optional.of(member(leaf("a").key(key).names(name).signedBy(root))));
+    assertThat(call(caller, "etcd1.stack.test", port).toString()).contains("UNIMPLEMENTED");
+    assertThat(call(caller, "db1.stack.test", port).getDescription())
+        .contains("not valid for db1.stack.test");
+  }
+
   @Test
   void aMemberWithoutTlsIsNamed() throws IOException {
     assertThat(call(member(leaf("a").signedBy(root)), listen(Optional.empty())).getDescription())
