@@ -13,6 +13,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ReflectiveChannelFactory;
 import io.netty.channel.ServerChannel;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.group.ChannelGroup;
@@ -60,6 +61,10 @@ public final class ConnectionLimit {
   /// long.
   private static final int STUCK_MILLIS_MAX = 30_000;
 
+  /// The most connections accepted in one iteration of the event loop. By default Netty's epoll
+  /// transport accepts only one, so clients that connect together to a busy member wait for seconds.
+  static final int ACCEPTS_PER_ITERATION = 64;
+
   private static final int OVERFLOW_MAX = 32;
   private static final long OVERFLOW_SECONDS_MAX = 5;
 
@@ -101,6 +106,12 @@ public final class ConnectionLimit {
     ChannelFactory<? extends ServerChannel> plain = new ReflectiveChannelFactory<>(kind);
     return () -> {
       ServerChannel listening = plain.newChannel();
+      listening
+          .config()
+          .setRecvByteBufAllocator(
+              new ServerChannelRecvByteBufAllocator()
+                  .respectMaybeMoreData(false)
+                  .maxMessagesPerRead(ACCEPTS_PER_ITERATION));
       listening.pipeline().addLast(new AdmissionHandler(allowOverflow));
       return listening;
     };

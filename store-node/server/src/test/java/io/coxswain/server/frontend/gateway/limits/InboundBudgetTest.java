@@ -13,9 +13,6 @@ import io.coxswain.server.limits.memory.Share;
 import io.coxswain.server.limits.pacing.FakePacing;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import javax.net.ssl.SSLSession;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -207,18 +204,6 @@ class InboundBudgetTest {
     clients.add(client);
     client.request.recordReceivedBytes(FIRST, bytes);
     return client;
-  }
-
-  private static final class NoUsers implements Users {
-    @Override
-    public boolean isAuthEnabled() {
-      return false;
-    }
-
-    @Override
-    public Optional<String> userOf(@Nullable String token, @Nullable SSLSession session) {
-      return Optional.empty();
-    }
   }
 
   private final class Client implements InboundBudget.Sender {
