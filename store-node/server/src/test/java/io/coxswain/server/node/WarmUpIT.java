@@ -48,7 +48,9 @@ class WarmUpIT {
       assertThat(running).isTrue();
       for (String flag : flags) {
         if (flag.startsWith("--listen-")) {
-          bytesToOthers.add(bytesToAnotherProcess(URI.create(flag.replaceFirst(".*=", ""))));
+          for (String url : flag.replaceFirst(".*=", "").split(",", -1)) {
+            bytesToOthers.add(bytesToAnotherProcess(URI.create(url)));
+          }
         }
       }
       return ready;
@@ -59,8 +61,8 @@ class WarmUpIT {
         .asString()
         .matches("JIT warm-up finished.*requests=.\\d{3}.*");
     assertThat(bytesToOthers)
-        .as("two ports at three starts and a restart")
-        .hasSize(8)
+        .as("three ports at three starts and a restart")
+        .hasSize(12)
         .containsOnly(0);
     // Each member holds the future of its readiness.
     new Poller(List.of(), PATIENCE, Duration.ofSeconds(1))

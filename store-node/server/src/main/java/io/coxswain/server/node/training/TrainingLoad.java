@@ -21,9 +21,11 @@ import io.coxswain.api.etcd.WatchCreateRequest;
 import io.coxswain.api.etcd.WatchGrpc;
 import io.coxswain.api.etcd.WatchRequest;
 import io.coxswain.server.node.warmup.DiscardingObserver;
+import io.coxswain.server.node.warmup.HttpWorkload;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +33,7 @@ import java.util.stream.Stream;
 
 /// Generates the AOT training load: bursts of puts, Kubernetes-style transactions, linearizable and
 /// serializable reads, lists, deletes, lease grants and snapshots, with a watch on all keys.
+/// HTTP requests and authenticated requests follow.
 ///
 /// ```
 /// java -cp 'lib/*' io.coxswain.server.node.training.TrainingLoad HOST PORT
@@ -47,13 +50,13 @@ public final class TrainingLoad {
   private TrainingLoad() {}
 
   /// Exits with code 1 if any call fails.
-  public static void main(String[] arguments) throws InterruptedException {
+  public static void main(String[] arguments) throws IOException, InterruptedException {
     InetSocketAddress member = new InetSocketAddress(arguments[0], Integer.parseInt(arguments[1]));
     List<ManagedChannel> channels =
         Stream.generate(() -> NettyChannelBuilder.forAddress(member).usePlaintext().build())
             .limit(CONNECTIONS)
             .toList();
-    long failed = runLoad(channels);
+    long failed = runLoad(channels) + runHttpAndLogins(member);
     for (ManagedChannel channel : channels) {
       channel.shutdownNow().awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
     }
@@ -106,6 +109,20 @@ public final class TrainingLoad {
           .snapshot(SnapshotRequest.getDefaultInstance())
           .forEachRemaining(_ -> {});
     }
+    return failed;
+  }
+
+  /// Leaves authentication enabled, and returns the number of failed calls.
+  static long runHttpAndLogins(InetSocketAddress member) throws IOException, InterruptedException {
+    long failed =
+        Stream.concat(HttpWorkload.REQUESTS.stream(), LoginLoad.SETUP.stream())
+            .filter(request -> !request.trySendTo(member))
+            .count();
+    ManagedChannel channel = LoginLoad.connect(member);
+    KVGrpc.KVStub user = KVGrpc.newStub(channel);
+    failed += new Burst<PutResponse>(300, 16, (n, end) -> user.put(putRequest(n), end)).run();
+    failed += new Burst<RangeResponse>(300, 16, (n, end) -> user.range(listRequest(n), end)).run();
+    channel.shutdownNow().awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
     return failed;
   }
 

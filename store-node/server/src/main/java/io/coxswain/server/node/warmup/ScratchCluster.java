@@ -73,7 +73,7 @@ public final class ScratchCluster implements Closeable {
     this.transport = transport;
     this.pace = pace;
     this.tls = new ScratchTls(directory);
-    this.ports = Sockets.freePorts(host, 2 * SIZE);
+    this.ports = Sockets.freePorts(host, 3 * SIZE);
   }
 
   /// Picks a random loopback address, so that the cluster cannot take a port that another program
@@ -113,6 +113,12 @@ public final class ScratchCluster implements Closeable {
 
   ManagedChannel channel(int member) {
     return channels.get(member % SIZE);
+  }
+
+  /// Returns the member's second client address. It is plaintext, because a TLS client for HTTP
+  /// would make the JVM load and compile code that the member never runs.
+  InetSocketAddress httpAddress(int member) {
+    return new InetSocketAddress(host, ports.get(2 * SIZE + member % SIZE));
   }
 
   /// Blocks until [Pace] allows the next step.
@@ -172,7 +178,11 @@ public final class ScratchCluster implements Closeable {
             List.of(
                 "--name=scratch-" + member,
                 "--data-dir=" + directory.resolve("scratch-" + member),
-                "--listen-client-urls=" + clientUrl,
+                "--bcrypt-cost=4",
+                "--listen-client-urls="
+                    + clientUrl
+                    + ","
+                    + url(false, httpAddress(member).getPort()),
                 "--advertise-client-urls=" + clientUrl,
                 "--listen-peer-urls=" + peerUrl(member),
                 "--initial-advertise-peer-urls=" + peerUrl(member),

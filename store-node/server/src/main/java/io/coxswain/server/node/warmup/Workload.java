@@ -103,6 +103,7 @@ final class Workload {
         runStep(steps++);
       }
       sendBurst();
+      sendHttpRequests();
     }
     if (compactable > 0 && revision > compactable) {
       sendAndAwait(
@@ -194,6 +195,16 @@ final class Workload {
     }
     for (Future<?> call : calls) {
       awaitResponse(call);
+    }
+  }
+
+  /// Ignores failures, which a leader change or a slow machine can cause.
+  private void sendHttpRequests() throws IOException, InterruptedException {
+    for (HttpWorkload.Request request : HttpWorkload.REQUESTS) {
+      cluster.awaitNextStep();
+      if (request.trySendTo(cluster.httpAddress(leader + steps / STEPS_PER_ROUND % 2))) {
+        onResponse.run();
+      }
     }
   }
 
