@@ -12,7 +12,7 @@ import java.util.Optional;
 /// @param subject the ID of the peer, or the term of an election; empty for other kinds
 /// @param seconds the duration that the line reports, or 0 if it has none or is cut
 public record LogEvent(Kind kind, String time, String subject, double seconds) {
-  /// What happened.
+  /// The log messages that the diagnosis recognizes.
   public enum Kind {
     STARTED,
     STOPPING,

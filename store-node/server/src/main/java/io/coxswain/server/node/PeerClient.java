@@ -14,10 +14,10 @@ import io.coxswain.server.cluster.forward.PeerCalls;
 import io.coxswain.server.cluster.peer.HealthLinks;
 import io.coxswain.server.cluster.peer.LinkFigures;
 import io.coxswain.server.cluster.peer.MemberNetwork;
-import io.coxswain.server.cluster.state.Checkpoints;
 import io.coxswain.server.cluster.state.DamagedSnapshots;
 import io.coxswain.server.cluster.state.LogRetentionHolds;
 import io.coxswain.server.cluster.state.OutgoingSnapshots;
+import io.coxswain.server.cluster.state.SnapshotCheckpoints;
 import io.coxswain.server.cluster.timing.Deadlines;
 import io.coxswain.server.statemachine.contract.Membership.Member;
 import io.coxswain.server.statemachine.membership.MemberList;
@@ -66,7 +66,7 @@ public final class PeerClient implements PeerLinks {
         new OutgoingSnapshots(
             memberId,
             transport,
-            new Checkpoints(disk, lanes.applier(), lanes.flusher()),
+            new SnapshotCheckpoints(disk, lanes.applier(), lanes.flusher()),
             damage,
             clock,
             holds,

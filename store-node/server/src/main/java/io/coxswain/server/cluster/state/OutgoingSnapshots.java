@@ -7,7 +7,7 @@ import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.cluster.peer.MemberNetwork;
 import io.coxswain.server.cluster.peer.SnapshotDamaged;
 import io.coxswain.server.cluster.peer.SnapshotInterrupted;
-import io.coxswain.server.cluster.state.Checkpoints.Checkpoint;
+import io.coxswain.server.cluster.state.SnapshotCheckpoints.Checkpoint;
 import io.coxswain.server.statemachine.apply.AppliedMetadata;
 import io.coxswain.server.statemachine.contract.Causes;
 import java.io.IOException;
@@ -24,7 +24,7 @@ public final class OutgoingSnapshots {
 
   private final long memberId;
   private final MemberNetwork transport;
-  private final Checkpoints checkpoints;
+  private final SnapshotCheckpoints checkpoints;
   private final DamagedSnapshots damage;
   private final RaftProgress progress;
   private final SnapshotBackoff backoff;
@@ -36,7 +36,7 @@ public final class OutgoingSnapshots {
   public OutgoingSnapshots(
       long memberId,
       MemberNetwork transport,
-      Checkpoints checkpoints,
+      SnapshotCheckpoints checkpoints,
       DamagedSnapshots damage,
       Clock clock,
       LogRetentionHolds holds,

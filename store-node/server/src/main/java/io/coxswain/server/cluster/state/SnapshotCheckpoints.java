@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// The checkpoint of an interrupted transfer is kept for a while. Under writes, RocksDB soon
 /// rewrites its files, so a new checkpoint would share nothing with what the receiver already has.
-public final class Checkpoints {
-  private static final Logger LOG = LoggerFactory.getLogger(Checkpoints.class);
+public final class SnapshotCheckpoints {
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotCheckpoints.class);
 
   private final Disk disk;
   private final Mailbox<ApplierEvent> applier;
@@ -30,7 +30,8 @@ public final class Checkpoints {
   private record Kept(Checkpoint checkpoint, long untilNanos) {}
 
   /// Deletes the checkpoints that an earlier process left behind.
-  public Checkpoints(Disk disk, Mailbox<ApplierEvent> applier, Mailbox<StateFlusher.Task> flusher)
+  public SnapshotCheckpoints(
+      Disk disk, Mailbox<ApplierEvent> applier, Mailbox<StateFlusher.Task> flusher)
       throws IOException {
     this.disk = disk;
     this.applier = applier;
