@@ -13,7 +13,7 @@ public final class BackgroundThreads implements Executor {
 
   /// Returns an executor that runs tasks in order on a platform thread. Use it for file I/O that
   /// may hang, which on a virtual thread would block a carrier thread.
-  public static Executor newPlatformThreadExecutor(String name) {
+  public static ExecutorService newPlatformThreadExecutor(String name) {
     return Executors.newSingleThreadExecutor(
         Thread.ofPlatform().name(name).daemon().inheritInheritableThreadLocals(false).factory());
   }

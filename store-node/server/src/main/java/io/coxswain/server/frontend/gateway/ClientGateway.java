@@ -3,6 +3,7 @@ package io.coxswain.server.frontend.gateway;
 import io.coxswain.server.base.config.BrowserAccess;
 import io.coxswain.server.base.metrics.LimitMetric;
 import io.coxswain.server.base.metrics.Metrics;
+import io.coxswain.server.base.platform.BackgroundThreads;
 import io.coxswain.server.base.platform.Sockets;
 import io.coxswain.server.base.platform.WaitingThreads;
 import io.coxswain.server.base.tls.PortSecurity;
@@ -69,6 +70,8 @@ public final class ClientGateway {
   private final Server inProcess;
   private final ManagedChannel toServices;
   private final ExecutorService waiting;
+  private final ExecutorService pageRenderer =
+      BackgroundThreads.newPlatformThreadExecutor("metrics");
   private final HttpRouter clientRouter;
   private final HttpRouter metricsRouter;
   private final Future<?> ticks;
@@ -294,6 +297,7 @@ public final class ClientGateway {
     toServices.shutdownNow();
     inProcess.shutdownNow();
     waiting.shutdownNow();
+    pageRenderer.shutdownNow();
     ticks.cancel(false);
     pacerTimer.stop();
   }
@@ -313,13 +317,13 @@ public final class ClientGateway {
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
-  private static Map<String, Handler> httpHandlersByPath(
+  private Map<String, Handler> httpHandlersByPath(
       LargePageHandler.Permits permits, MemberHealth health, Metrics metrics) {
     Map<String, Handler> pages = new HashMap<>();
     pages.put("/health", new GetOnly(new HealthHandler(health, metrics)));
     ProbeHandler.livez(health, metrics).registerRoutes(pages);
     ProbeHandler.readyz(health, metrics).registerRoutes(pages);
-    new ProcessPages(permits, metrics).registerRoutes(pages);
+    new ProcessPages(permits, pageRenderer, metrics).registerRoutes(pages);
     return pages;
   }
 }

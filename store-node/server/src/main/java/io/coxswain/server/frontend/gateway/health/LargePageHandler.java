@@ -6,6 +6,7 @@ import io.coxswain.server.frontend.gateway.http.Handler;
 import io.coxswain.server.frontend.gateway.http.HttpReply;
 import io.coxswain.server.limits.memory.Holder;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /// Serves a large page within the response budget. Otherwise many clients that request the page and
@@ -13,8 +14,9 @@ import java.util.function.Supplier;
 /// is released when the client has read it.
 ///
 /// @param bytes the estimated memory for the page
-public record LargePageHandler(Permits permits, long bytes, Supplier<HttpReply> text)
-    implements Handler {
+/// @param renderer renders the page, which on an event loop would delay all of that loop's clients
+public record LargePageHandler(
+    Permits permits, long bytes, Executor renderer, Supplier<HttpReply> text) implements Handler {
   /// Grants memory for responses.
   @FunctionalInterface
   public interface Permits {
@@ -31,16 +33,27 @@ public record LargePageHandler(Permits permits, long bytes, Supplier<HttpReply> 
             .whenComplete((permit, refused) ->
                 exchange.runOnLoop(() -> {
                   if (refused == null) {
-                    send(exchange, permit);
+                    render(exchange, permit);
                   } else {
                     exchange.respond(HttpReply.tooManyRequests());
                   }
                 }));
   }
 
-  private void send(Exchange exchange, ResponsePermit permit) {
+  private void render(Exchange exchange, ResponsePermit permit) {
     exchange.onFinish(permit::release);
-    HttpReply page = text.get();
+    CompletableFuture<HttpReply> page = CompletableFuture.supplyAsync(text, renderer);
+    // Cancelling skips the rendering, so clients that disconnect cannot build up a backlog.
+    exchange.onFinish(() -> page.cancel(false));
+    var _ =
+        page.whenComplete((_, _) -> {
+          if (!page.isCancelled()) {
+            exchange.runOnLoop(() -> send(exchange, permit, page.join()));
+          }
+        });
+  }
+
+  private static void send(Exchange exchange, ResponsePermit permit, HttpReply page) {
     if (exchange.call().method().equals("HEAD")) {
       exchange.respond(page);
       return;

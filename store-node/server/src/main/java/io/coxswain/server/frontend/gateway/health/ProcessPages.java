@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,9 +20,11 @@ public final class ProcessPages {
   private static final long METRICS_BYTES = 128 << 10;
 
   private final LargePageHandler.Permits permits;
+  private final Executor renderer;
   private final Metrics metrics;
 
-  public ProcessPages(LargePageHandler.Permits permits, Metrics metrics) {
+  public ProcessPages(LargePageHandler.Permits permits, Executor renderer, Metrics metrics) {
+    this.renderer = renderer;
     this.permits = permits;
     this.metrics = metrics;
   }
@@ -29,7 +32,8 @@ public final class ProcessPages {
   /// Registers the pages in a routing table.
   public void registerRoutes(Map<String, Handler> byPath) {
     byPath.put("/version", new GetOnly(exchange -> exchange.respond(versionPage())));
-    byPath.put("/metrics", new LargePageHandler(permits, METRICS_BYTES, this::metricsText));
+    byPath.put(
+        "/metrics", new LargePageHandler(permits, METRICS_BYTES, renderer, this::metricsText));
     byPath.put("/debug/vars", new GetOnly(exchange -> exchange.respond(debugVarsPage())));
   }
 

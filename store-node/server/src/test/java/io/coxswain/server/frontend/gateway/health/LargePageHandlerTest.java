@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
 class LargePageHandlerTest {
@@ -26,6 +27,7 @@ class LargePageHandlerTest {
   private final List<String> events = new ArrayList<>();
   private final Slow exchange = new Slow();
   private Runnable stalled = () -> {};
+  private Executor renderer = Runnable::run;
   private final LargePageHandler page =
       new LargePageHandler(
           (_, _, cut) -> {
@@ -33,6 +35,7 @@ class LargePageHandlerTest {
             return room;
           },
           TEXT.size(),
+          task -> this.renderer.execute(task),
           () -> {
             events.add("made");
             return HttpReply.of(200, HttpReply.TEXT, TEXT);
@@ -64,6 +67,35 @@ class LargePageHandlerTest {
     page.handle(exchange);
     room.completeExceptionally(new IllegalStateException("no room"));
     assertThat(events).containsExactly("429");
+  }
+
+  @Test
+  void aPageIsNotRenderedForAClientThatHasLeft() {
+    Queue<Runnable> queued = new ArrayDeque<>();
+    renderer = queued::add;
+    page.handle(exchange);
+    room.complete(new Turn());
+
+    exchange.abort();
+    queued.remove().run();
+
+    assertThat(events).containsExactly("released", "cut off");
+  }
+
+  @Test
+  void aFailureToRenderEndsTheRequestAndReleasesItsMemory() {
+    room.complete(new Turn());
+
+    new LargePageHandler(
+            (_, _, _) -> room,
+            1,
+            renderer,
+            () -> {
+              throw new IllegalStateException("a metric failed");
+            })
+        .handle(exchange);
+
+    assertThat(events).containsExactly("released", "500");
   }
 
   private final class Turn implements ResponsePermit {
