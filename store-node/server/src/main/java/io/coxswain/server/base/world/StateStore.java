@@ -148,7 +148,8 @@ public interface StateStore extends AutoCloseable {
     /// position. Returns false at the end.
     boolean seek(byte[] key) throws IOException;
 
-    /// Returns the key of the current entry. Valid only if the last move returned true.
+    /// Returns the key of the current entry. Valid only if the last move returned true. The
+    /// caller must not modify it.
     byte[] key();
 
     /// Returns the value of the current entry.

@@ -43,7 +43,7 @@ final class History {
       return cached;
     }
     try {
-      return decodeAndCache(revision, store.get(Family.HISTORY, keyOf(revision)));
+      return decode(revision, store.get(Family.HISTORY, keyOf(revision)), true);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read revision " + revision, e);
     }
@@ -51,10 +51,20 @@ final class History {
 
   /// Returns the key-value written at a revision. The view must contain that record.
   KeyValue read(StateStore.View view, Revision revision) {
+    return read(view, revision, true);
+  }
+
+  /// Like [#read(StateStore.View, Revision)], but evicts nothing from the cache. A large range
+  /// would replace all of it, and each cached value costs a promotion in the garbage collector.
+  KeyValue readForScan(StateStore.View view, Revision revision) {
+    return read(view, revision, false);
+  }
+
+  private KeyValue read(StateStore.View view, Revision revision, boolean evict) {
     KeyValue found = cache.get(revision);
     try {
       if (found == null) {
-        found = decodeAndCache(revision, view.get(Family.HISTORY, keyOf(revision)));
+        found = decode(revision, view.get(Family.HISTORY, keyOf(revision)), evict);
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read revision " + revision, e);
@@ -70,12 +80,14 @@ final class History {
     return new HistoryKey(revision, false).encode();
   }
 
-  private @Nullable KeyValue decodeAndCache(Revision revision, byte @Nullable [] encoded) {
+  private @Nullable KeyValue decode(Revision revision, byte @Nullable [] encoded, boolean evict) {
     if (encoded == null) {
       return null;
     }
     KeyValue keyValue = HistoryRecord.decode(encoded).keyValue();
-    cache.put(revision, keyValue);
+    if (evict || cache.hasRoomFor(revision, keyValue)) {
+      cache.put(revision, keyValue);
+    }
     return keyValue;
   }
 

@@ -1,9 +1,11 @@
 package io.coxswain.server.storage.mvcc;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
+import com.google.protobuf.WireFormat;
 import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.server.base.world.StateStore;
 import io.coxswain.server.base.world.StateStore.Family;
@@ -26,12 +28,15 @@ final class HistoryRecord {
   private final long supersededBytes;
   private final byte[] encoded;
   private final int messageStart;
+  private final int end;
 
-  private HistoryRecord(Revision previous, long supersededBytes, byte[] encoded, int messageStart) {
+  private HistoryRecord(
+      Revision previous, long supersededBytes, byte[] encoded, int messageStart, int end) {
     this.previous = previous;
     this.supersededBytes = supersededBytes;
     this.encoded = encoded;
     this.messageStart = messageStart;
+    this.end = end;
   }
 
   static byte[] encode(Revision previous, long supersededBytes, KeyValue keyValue) {
@@ -73,10 +78,15 @@ final class HistoryRecord {
   }
 
   static HistoryRecord decode(byte[] encoded) {
+    return decode(encoded, encoded.length);
+  }
+
+  /// Decodes the first `length` bytes of a buffer. The record is valid until the buffer is reused.
+  static HistoryRecord decode(byte[] encoded, int length) {
     Varints.Reader in = new Varints.Reader(encoded, 0);
     Revision previous = new Revision(in.readLong(), in.readLong());
     long supersededBytes = in.readLong();
-    return new HistoryRecord(previous, supersededBytes, encoded, in.position());
+    return new HistoryRecord(previous, supersededBytes, encoded, in.position(), length);
   }
 
   /// Returns the revision of the key's previous record, or [Revision#NONE] if the key did not
@@ -100,9 +110,22 @@ final class HistoryRecord {
     }
   }
 
+  /// Returns the key without parsing the value. It is the first field of the message.
+  byte[] key() {
+    try {
+      CodedInputStream in = CodedInputStream.newInstance(encoded, messageStart, storedBytes());
+      if (WireFormat.getTagFieldNumber(in.readTag()) != KeyValue.KEY_FIELD_NUMBER) {
+        throw StateDamage.fault("a history record has no key");
+      }
+      return in.readByteArray();
+    } catch (IOException e) {
+      throw StateDamage.fault("a history record is not a KeyValue message");
+    }
+  }
+
   /// Length of the stored `KeyValue` message.
   int storedBytes() {
-    return encoded.length - messageStart;
+    return end - messageStart;
   }
 
   /// The stored `KeyValue` message.

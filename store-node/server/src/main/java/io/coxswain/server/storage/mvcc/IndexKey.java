@@ -44,12 +44,11 @@ final class IndexKey {
     return encodePrefix(key, (byte) (END + 1), 0);
   }
 
-  /// Whether an index entry belongs to a user key.
-  ///
-  /// @param keyLowerBound the [#lowerBound] of the user key
-  static boolean isEntryOfKey(byte[] encoded, byte[] keyLowerBound) {
-    return encoded.length == keyLowerBound.length + REVISION_BYTES
-        && Arrays.equals(encoded, 0, keyLowerBound.length, keyLowerBound, 0, keyLowerBound.length);
+  /// Whether an index entry belongs to the same user key as a well-formed one.
+  static boolean haveSameKey(byte[] encoded, byte[] wellFormed) {
+    int length = wellFormed.length - REVISION_BYTES;
+    return encoded.length == wellFormed.length
+        && Arrays.equals(encoded, 0, length, wellFormed, 0, length);
   }
 
   static byte[] keyOf(byte[] encoded) {
@@ -60,6 +59,9 @@ final class IndexKey {
     int zeros = 0;
     for (int i = 0; i < length; i++) {
       zeros += encoded[i] == 0 ? 1 : 0;
+    }
+    if (zeros == 0) {
+      return Arrays.copyOf(encoded, length);
     }
     byte[] key = new byte[length - zeros];
     for (int from = 0, to = 0; to < key.length; from++, to++) {

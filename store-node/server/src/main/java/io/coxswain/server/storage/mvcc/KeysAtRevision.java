@@ -162,15 +162,21 @@ sealed interface KeysAtRevision {
           view.scan(Family.KEY_INDEX, IndexKey.lowerBound(span.startKeyBytes()), end)) {
         boolean positioned = cursor.next();
         while (positioned) {
-          byte[] key = IndexKey.keyOf(cursor.key());
-          // Seek to the key's newest index entry at or before the revision.
-          positioned = skipTo(cursor, IndexKey.seekKeyAt(key, revision));
-          boolean found =
-              positioned && IndexKey.isEntryOfKey(cursor.key(), IndexKey.lowerBound(key));
+          byte[] newest = cursor.key();
+          byte[] key = IndexKey.keyOf(newest);
+          if (IndexKey.revisionOf(newest).main() > revision) {
+            positioned = skipTo(cursor, IndexKey.seekKeyAt(key, revision));
+          }
+          boolean found = positioned && IndexKey.haveSameKey(cursor.key(), newest);
           if (!visitor.visit(key, found ? metaIfLive(cursor.value()) : null)) {
             return false;
           }
-          positioned = positioned && skipTo(cursor, IndexKey.upperBound(key));
+          if (found) {
+            positioned =
+                cursor.next()
+                    && (!IndexKey.haveSameKey(cursor.key(), newest)
+                        || skipTo(cursor, IndexKey.upperBound(key)));
+          }
         }
       } catch (IOException e) {
         throw new UncheckedIOException("cannot read the key index", e);

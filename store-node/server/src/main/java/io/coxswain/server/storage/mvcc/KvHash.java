@@ -32,6 +32,7 @@ final class KvHash {
   private final PublishedKvState published;
   private final long revision;
   private final boolean noLiveKeys;
+  private byte[] buffer = {};
 
   /// @param view must be at least as new as `published`, and contain every record visible to it
   KvHash(StateStore.View view, PublishedKvState published, long revision) {
@@ -54,7 +55,7 @@ final class KvHash {
               .addKeyValue("target-revision", revision)
               .log("still hashing the history");
         }
-        HistoryRecord record = HistoryRecord.decode(cursor.value());
+        HistoryRecord record = readRecord(cursor);
         if (isIncluded(HistoryKey.decode(cursor.key()), record)) {
           crc.update(cursor.key());
           record.addMessageTo(crc);
@@ -66,6 +67,15 @@ final class KvHash {
     return (int) crc.getValue();
   }
 
+  /// Reads every record into the same buffer, so that hashing a large store creates little garbage.
+  private HistoryRecord readRecord(Cursor cursor) {
+    int length = cursor.copyValueInto(buffer);
+    if (length > buffer.length) {
+      buffer = cursor.value();
+    }
+    return HistoryRecord.decode(buffer, length);
+  }
+
   private boolean isIncluded(HistoryKey at, HistoryRecord record) {
     if (at.revision().main() > published.compacted() || record.isRevisionMarker()) {
       return true;
@@ -73,7 +83,7 @@ final class KvHash {
     if (at.tombstone()) {
       return false;
     }
-    byte[] key = record.keyValue().getKey().toByteArray();
+    byte[] key = record.key();
     KeyMeta latest = published.keys().get(key);
     if (latest != null && latest.modRevision().equals(at.revision())) {
       // The record is the key's latest version, so it was current at both the compacted and the

@@ -100,7 +100,7 @@ public final class MvccStore implements KvReads, KvWrites {
       throws IOException {
     KeyTreeBuilder builder = new KeyTreeBuilder();
     ProgressMilestones progress = ProgressMilestones.ofRecords();
-    byte[] first = {};
+    byte[] previous = {};
     try (StateStore.View view = store.view();
         Cursor cursor = view.scanUncached(Family.KEY_INDEX, new byte[0], Optional.empty())) {
       while (cursor.next()) {
@@ -110,11 +110,11 @@ public final class MvccStore implements KvReads, KvWrites {
               .log("still loading the key index");
         }
         byte[] entry = cursor.key();
-        if (first.length > 0 && IndexKey.isEntryOfKey(entry, first)) {
+        if (previous.length > 0 && IndexKey.haveSameKey(entry, previous)) {
           continue; // an older revision of the same key
         }
         byte[] key = IndexKey.keyOf(entry);
-        first = IndexKey.lowerBound(key);
+        previous = entry;
         KeyMeta newest = KeyMeta.readFrom(new Varints.Reader(cursor.value(), 0));
         if (!newest.isTombstone()) {
           builder.append(key, newest);
@@ -204,7 +204,7 @@ public final class MvccStore implements KvReads, KvWrites {
     boolean current = query.revision() <= 0 || query.revision() == now.revision();
     KeysAtRevision keys =
         current ? new KeysAtRevision.OfTree(now.keys()) : historicalKeys(view, query, now);
-    return new RangeReader(revision -> history.read(view, revision), pages)
+    return new RangeReader(revision -> history.readForScan(view, revision), pages)
         .scan(query, keys, now.revision(), heldBytesMax, view);
   }
 

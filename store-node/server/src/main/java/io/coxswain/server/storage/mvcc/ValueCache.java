@@ -38,8 +38,17 @@ final class ValueCache {
     return entry != null && entry.revision.equals(revision) ? entry.keyValue : null;
   }
 
+  /// Whether [#put] would evict nothing.
+  boolean hasRoomFor(Revision revision, KeyValue keyValue) {
+    return slots.get(slotOf(revision)) == null && bytes.get() + sizeOf(keyValue) <= bytesMax;
+  }
+
+  private static int sizeOf(KeyValue keyValue) {
+    return keyValue.getSerializedSize() + ENTRY_BYTES_OVERHEAD;
+  }
+
   void put(Revision revision, KeyValue keyValue) {
-    int size = keyValue.getSerializedSize() + ENTRY_BYTES_OVERHEAD;
+    int size = sizeOf(keyValue);
     if (size > ENTRY_BYTES_MAX) {
       return;
     }

@@ -25,6 +25,9 @@ final class RocksCursor implements Cursor {
   private boolean started;
   private boolean valid;
 
+  /// The current key, once it has been read. Each read through JNI costs as much as a step.
+  private byte @Nullable [] key;
+
   /// @param readOptions closed with this cursor
   RocksCursor(
       RocksStateStore store,
@@ -57,15 +60,16 @@ final class RocksCursor implements Cursor {
   }
 
   @Override
-  public boolean seek(byte[] key) throws IOException {
-    iterator.seek(key);
-    from = key;
+  public boolean seek(byte[] target) throws IOException {
+    iterator.seek(target);
+    from = target;
     steps = 0;
     started = true;
     return updateValidity();
   }
 
   private boolean updateValidity() throws IOException {
+    key = null;
     valid = iterator.isValid();
     if (valid) {
       return true;
@@ -90,7 +94,10 @@ final class RocksCursor implements Cursor {
   @Override
   public byte[] key() {
     requireValid();
-    return iterator.key();
+    if (key == null) {
+      key = iterator.key();
+    }
+    return key;
   }
 
   @Override

@@ -50,9 +50,7 @@ class StoredFormTest {
           .isEqualTo(Integer.signum(expected));
       assertThat(IndexKey.keyOf(encoded)).isEqualTo(key);
       assertThat(IndexKey.revisionOf(encoded)).isEqualTo(revision);
-      assertThat(IndexKey.isEntryOfKey(encoded, IndexKey.lowerBound(key))).isTrue();
-      assertThat(IndexKey.isEntryOfKey(encoded, IndexKey.lowerBound(other)))
-          .isEqualTo(Arrays.equals(key, other));
+      assertThat(IndexKey.haveSameKey(encoded, otherEncoded)).isEqualTo(Arrays.equals(key, other));
       assertThat(Arrays.compareUnsigned(IndexKey.lowerBound(key), encoded)).isNegative();
       assertThat(Arrays.compareUnsigned(encoded, IndexKey.upperBound(key))).isNegative();
       if (byKey < 0) {
@@ -80,7 +78,8 @@ class StoredFormTest {
             .setLease(1L << 62)
             .build();
     byte[] encoded = HistoryRecord.encode(new Revision(5, 1), 12_345, keyValue);
-    HistoryRecord decoded = HistoryRecord.decode(encoded);
+    HistoryRecord decoded = HistoryRecord.decode(Arrays.copyOf(encoded, 100), encoded.length);
+    assertThat(decoded.key()).isEqualTo(keyValue.getKey().toByteArray());
     assertThat(decoded.keyValue()).isEqualTo(keyValue);
     assertThat(decoded.previousRevision()).isEqualTo(new Revision(5, 1));
     assertThat(decoded.supersededBytes()).isEqualTo(12_345);

@@ -31,6 +31,18 @@ class ValueCacheTest {
   }
 
   @Test
+  void hasRoomOnlyInAFreeSlotAndWithinItsBytes() {
+    put(1, 100);
+    assertThat(cache.hasRoomFor(new Revision(2, 0), value(2, 10_000))).isTrue();
+    assertThat(cache.hasRoomFor(new Revision(1 + (1 << 20), 0), value(2, 100))).isFalse();
+
+    for (int i = 2; i < 11; i++) {
+      put(i, 10_000);
+    }
+    assertThat(cache.hasRoomFor(new Revision(11, 0), value(11, 10_000))).isFalse();
+  }
+
+  @Test
   void leavesLargeValuesToTheStore() {
     put(1, 20_000);
     assertThat(cache.get(new Revision(1, 0))).isNull();
