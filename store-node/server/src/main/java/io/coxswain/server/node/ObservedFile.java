@@ -4,7 +4,8 @@ import io.coxswain.server.base.world.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/// A file that calls an observer before each read. The observer can throw to abort the read.
+/// A file that calls an observer before each read. The observer can throw to abort the read. It is
+/// called by one thread at a time.
 record ObservedFile(Disk.File source, ObservedFile.Observer observer) implements Disk.File {
   interface Observer {
     void beforeRead(int bytes) throws IOException;
@@ -12,7 +13,9 @@ record ObservedFile(Disk.File source, ObservedFile.Observer observer) implements
 
   @Override
   public int read(long position, ByteBuffer into) throws IOException {
-    observer.beforeRead(into.remaining());
+    synchronized (this) {
+      observer.beforeRead(into.remaining());
+    }
     return source.read(position, into);
   }
 

@@ -6,6 +6,7 @@ import io.coxswain.server.base.disk.DataLayout;
 import io.coxswain.server.base.fault.FaultCode;
 import io.coxswain.server.base.fault.FileFailures;
 import io.coxswain.server.base.fault.StoreFault;
+import io.coxswain.server.base.platform.BackgroundThreads;
 import io.coxswain.server.base.platform.DataDirectoryLock;
 import io.coxswain.server.base.platform.FileDisk;
 import io.coxswain.server.base.platform.SystemRandomness;
@@ -24,6 +25,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.concurrent.ExecutorService;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -160,11 +162,12 @@ public final class RestoreCommand {
       Disk.File source, Disk disk, Path dataDir, RestoreConfig config) throws IOException {
     NodeConfig member = config.member();
     MemoryPlan memory = ProcessWorld.memoryPlan();
-    try (RocksStateStores stores =
-        new RocksStateStores(dataDir, MemoryBudget.of(memory.rocksDbBytes()))) {
+    try (ExecutorService hasher = BackgroundThreads.newPlatformThreadExecutor("checksum");
+        RocksStateStores stores =
+            new RocksStateStores(dataDir, MemoryBudget.of(memory.rocksDbBytes()))) {
       Restore.Restored restored =
           new Restore(disk, stores, memory, MemberCore.configuredTiming(member.timing()))
-              .run(Restore.Request.of(withProgress(source), config));
+              .run(Restore.Request.of(withProgress(source), config, hasher));
       new WalOwner(disk).writeOwnerFiles(new SystemRandomness());
       return restored;
     }

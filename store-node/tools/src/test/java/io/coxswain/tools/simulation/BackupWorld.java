@@ -316,7 +316,7 @@ final class BackupWorld {
                   ModelStateStore.on(host.disk(), random),
                   MemoryPlan.DEFAULT,
                   ExportedStore.TIMING)
-              .run(Restore.Request.of(ExportedStore.fileOf(file), config));
+              .run(Restore.Request.of(ExportedStore.fileOf(file), config, Runnable::run));
       host.start();
     }
     cluster.await("the restored ones have a leader", () -> cluster.leader().isPresent());

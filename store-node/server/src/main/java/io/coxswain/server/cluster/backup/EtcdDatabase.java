@@ -20,6 +20,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /// The file `member/snap/db` of a data directory of etcd. Every method throws [MalformedFile] if the file is damaged.
 public final class EtcdDatabase {
@@ -89,7 +90,9 @@ public final class EtcdDatabase {
     }
     digest.update(
         meta.getOrDefault(EtcdSchema.SCHEDULED_COMPACTION, ByteString.EMPTY).toByteArray());
-    return new SnapshotFile(newDataReader(), HexFormat.of().formatHex(digest.digest()));
+    return new SnapshotFile(
+        newDataReader(),
+        CompletableFuture.completedFuture(HexFormat.of().formatHex(digest.digest())));
   }
 
   private long readMetaNumber(String key) throws MalformedFile {

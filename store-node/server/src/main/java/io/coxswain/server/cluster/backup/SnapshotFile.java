@@ -1,5 +1,7 @@
 package io.coxswain.server.cluster.backup;
 
+import com.google.common.base.Throwables;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.coxswain.server.base.world.Disk;
 import io.coxswain.server.storage.bbolt.BoltReader;
 import io.coxswain.server.storage.bbolt.MalformedFile;
@@ -8,12 +10,17 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 
-/// A snapshot file of Coxswain or etcd 3.4 to 3.7, with a verified header and checksum.
+/// A snapshot file of Coxswain or etcd 3.4 to 3.7, with a verified header.
 ///
-/// @param sha256 the hash of its database, in hex
-public record SnapshotFile(BoltReader buckets, String sha256) {
+/// @param checksum the task that hashes the database and verifies the result
+public record SnapshotFile(BoltReader buckets, Future<String> checksum) {
   private static final int CHECKSUM_BYTES = 32;
 
   /// The page size is a multiple of this, so a file's length shows whether it ends with a checksum.
@@ -27,6 +34,15 @@ public record SnapshotFile(BoltReader buckets, String sha256) {
   ///     etcd
   /// @throws MalformedFile if the file is corrupt or not a snapshot
   public static SnapshotFile open(Disk.File file, boolean skipHashCheck) throws IOException {
+    SnapshotFile opened = open(file, skipHashCheck, Runnable::run);
+    opened.sha256();
+    return opened;
+  }
+
+  /// Opens a snapshot, and has `hasher` verify it while the caller reads the buckets. What the
+  /// caller has read counts only once [#sha256()] has returned.
+  public static SnapshotFile open(Disk.File file, boolean skipHashCheck, Executor hasher)
+      throws IOException {
     BoltReader buckets = bucketsOf(file);
     long end = file.size() - file.size() % SECTOR_BYTES;
     if (!skipHashCheck && file.size() - end != CHECKSUM_BYTES) {
@@ -35,6 +51,26 @@ public record SnapshotFile(BoltReader buckets, String sha256) {
           "it does not end with a checksum; to restore a copy of etcd's member/snap/db,"
               + " pass --skip-hash-check");
     }
+    FutureTask<String> checksum = new FutureTask<>(() -> hash(file, end, skipHashCheck));
+    hasher.execute(checksum);
+    return new SnapshotFile(buckets, checksum);
+  }
+
+  /// Waits for the hash of the database, in hex.
+  ///
+  /// @throws MalformedFile if it differs from the file's checksum
+  public String sha256() throws IOException {
+    try {
+      return Uninterruptibles.getUninterruptibly(checksum);
+    } catch (ExecutionException failed) {
+      Throwable cause = Objects.requireNonNull(failed.getCause());
+      Throwables.throwIfInstanceOf(cause, IOException.class);
+      Throwables.throwIfUnchecked(cause);
+      throw new IOException(failed);
+    }
+  }
+
+  private static String hash(Disk.File file, long end, boolean skipHashCheck) throws IOException {
     MessageDigest digest = EtcdSchema.sha256();
     for (long at = 0; at < end; at += READ_BYTES) {
       digest.update(BoltReader.read(file, at, (int) Math.min(READ_BYTES, end - at)));
@@ -47,7 +83,7 @@ public record SnapshotFile(BoltReader buckets, String sha256) {
           "its content does not match its checksum: the file was modified or corrupted"
               + " after it was saved");
     }
-    return new SnapshotFile(buckets, HexFormat.of().formatHex(found));
+    return HexFormat.of().formatHex(found);
   }
 
   static BoltReader bucketsOf(Disk.File file) throws IOException {

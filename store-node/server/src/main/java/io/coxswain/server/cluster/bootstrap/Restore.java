@@ -36,6 +36,7 @@ import io.coxswain.server.storage.wal.LogSnapshot;
 import io.coxswain.server.storage.wal.WriteAheadLog;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.Executor;
 
 /// Creates an initial member's data directory from a snapshot file. The entries that add the
 /// initial members are already applied to the state, and the WAL starts after them. So a member
@@ -73,13 +74,14 @@ public final class Restore {
       long bumpRevision,
       RestoreConfig.Users users,
       Follows follows) {
-    public static Request of(Disk.File file, RestoreConfig config) {
+    /// @param hasher verifies the file's checksum while it is imported
+    public static Request of(Disk.File file, RestoreConfig config, Executor hasher) {
       NodeConfig.Bootstrap bootstrap = config.member().bootstrap();
       return new Request(
           config.member().name(),
           bootstrap.cluster(),
           bootstrap.token(),
-          () -> SnapshotFile.open(file, config.skipHashCheck()),
+          () -> SnapshotFile.open(file, config.skipHashCheck(), hasher),
           config.bumpRevision(),
           config.users(),
           config.follows());
@@ -101,28 +103,14 @@ public final class Restore {
   public Restored run(Request request) throws IOException {
     begin(disk);
     SnapshotFile file = request.source().open();
-    // The cluster and member IDs are derived from the strings below. Do not change their format,
-    // because members of different releases must compute the same IDs when they restore one
-    // cluster.
-    String follows =
-        request.follows() == Follows.PRIMARY
-            ? "standby"
-            : Boolean.toString(request.follows() == Follows.ETCD);
-    NewCluster cluster =
-        NewCluster.of(
-            request.cluster(),
-            "%s/%s/%d/%s/%s"
-                .formatted(
-                    request.token(),
-                    file.sha256(),
-                    request.bumpRevision(),
-                    request.users(),
-                    follows));
-    LogIdentity identity = new LogIdentity(cluster.idOf(request.name()), cluster.clusterId());
+    LogIdentity identity;
+    NewCluster cluster;
     SnapshotImport.Summary content;
     List<String> locked;
     try (StateStore store = stores.open(new StateDirectory(disk).recoverCurrent(0))) {
-      content = SnapshotImport.run(file, store, memory, request.bumpRevision());
+      content = importVerified(file, store, request.bumpRevision());
+      cluster = deriveCluster(request, file.sha256());
+      identity = new LogIdentity(cluster.idOf(request.name()), cluster.clusterId());
       // A cluster that imports from etcd gets no tenant limits, because it must accept every write
       // that etcd has accepted.
       TenantAccounts.restore(
@@ -142,6 +130,30 @@ public final class Restore {
     DirectoryIds.registerInitialMembers(disk, cluster);
     finish(disk, initialLevel(content.start()));
     return new Restored(identity, content, locked);
+  }
+
+  private SnapshotImport.Summary importVerified(SnapshotFile file, StateStore store, long bump)
+      throws IOException {
+    try {
+      return SnapshotImport.run(file, store, memory, bump);
+    } finally {
+      // A wrong checksum replaces any failure of the import, because it is the cause.
+      file.sha256();
+    }
+  }
+
+  private static NewCluster deriveCluster(Request request, String sha256) {
+    // The cluster and member IDs are derived from the strings below. Do not change their format,
+    // because members of different releases must compute the same IDs when they restore one
+    // cluster.
+    String follows =
+        request.follows() == Follows.PRIMARY
+            ? "standby"
+            : Boolean.toString(request.follows() == Follows.ETCD);
+    return NewCluster.of(
+        request.cluster(),
+        "%s/%s/%d/%s/%s"
+            .formatted(request.token(), sha256, request.bumpRevision(), request.users(), follows));
   }
 
   private static ReplayStart requirePrimarySnapshot(SnapshotImport.Summary content) {

@@ -273,6 +273,15 @@ class RestoreTest {
         .hasMessageContainingAll("wrong page ID", "offset 8192");
   }
 
+  @Test
+  void aWrongChecksumLeavesNoMemberEvenIfTheImportSucceeds() {
+    byte[] snapshot = source.snapshot();
+    snapshot[snapshot.length - 1] ^= 1;
+
+    assertThatThrownBy(() -> restore(snapshot)).hasMessageContaining("does not match its checksum");
+    assertThatThrownBy(this::start).hasMessageContaining("RESTORE_UNFINISHED");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "--mark-compacted,must be used together",
@@ -297,7 +306,7 @@ class RestoreTest {
   private Restore.Restored restore(byte[] snapshot, String... flags) throws IOException {
     return new Restore(
             disk, ModelStateStore.on(disk, random), MemoryPlan.DEFAULT, ExportedStore.TIMING)
-        .run(Restore.Request.of(ExportedStore.fileOf(snapshot), config(flags)));
+        .run(Restore.Request.of(ExportedStore.fileOf(snapshot), config(flags), Runnable::run));
   }
 
   private static RestoreConfig config(String... flags) {
