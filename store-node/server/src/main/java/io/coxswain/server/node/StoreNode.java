@@ -60,6 +60,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -437,13 +438,21 @@ public final class StoreNode {
     LOG.info("stopped");
   }
 
+  /// Transfers leadership, and waits until the new leader has committed an entry. Stopping earlier
+  /// would take CPU time and a voter from the cluster while writes are waiting.
   private void transferLeadership() {
+    CompletableFuture<Boolean> transfer = core.leadership().stepDown(MemberId.NONE);
     try {
-      core.leadership()
-          .stepDown(MemberId.NONE)
+      transfer
+          .thenCompose(transferred ->
+              transferred
+                  ? core.requests().awaitReadIndex()
+                  : CompletableFuture.completedFuture(null))
           .get(peers.deadlines().shutdownTransferTimeout().toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException notInTime) {
-      LOG.warn("leader transfer timed out; the remaining members will elect a leader");
+      if (transfer.state() != Future.State.SUCCESS) {
+        LOG.warn("leader transfer timed out; the remaining members will elect a leader");
+      }
     } catch (InterruptedException stopNow) {
       Thread.currentThread().interrupt();
     }
