@@ -1468,8 +1468,8 @@ spec:
                     description: "Trade-off between failover time and leader changes.\
                       \ Standard: a timeout of ten round trips, as etcd recommends,\
                       \ unless recurring stalls call for another. Fast: five round\
-                      \ trips, heartbeats from 20 ms, and a leader change for a smaller\
-                      \ gain. Default: Standard."
+                      \ trips and at least 160 ms instead of 300, heartbeats from\
+                      \ 20 ms, and a leader change for a smaller gain. Default: Standard."
                     enum:
                     - "Fast"
                     - "Standard"

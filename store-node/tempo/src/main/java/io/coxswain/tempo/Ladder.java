@@ -7,8 +7,8 @@ import java.util.stream.LongStream;
 public final class Ladder {
   /// The steps of the election timeout, in ascending order.
   private static final long[] ELECTION_MILLIS = {
-    300, 400, 500, 650, 800, 1000, 1300, 1600, 2000, 2500, 3200, 4000, 5000, 6500, 8000, 10_000,
-    13_000, 16_000, 20_000, 25_000, 32_000, 40_000, 50_000
+    160, 200, 250, 300, 400, 500, 650, 800, 1000, 1300, 1600, 2000, 2500, 3200, 4000, 5000, 6500,
+    8000, 10_000, 13_000, 16_000, 20_000, 25_000, 32_000, 40_000, 50_000
   };
 
   /// The steps of the heartbeat interval, in ascending order. They end at 5 s because an election

@@ -53,7 +53,7 @@ final class Outliers {
     int unreachable = voterCount - reached.size();
     int spare = (voterCount - 1) / 2 - unreachable;
     double margin = currentlyExcluded.isEmpty() ? 1 : RETURN_MARGIN;
-    if (isTimeoutCloseToBest(measured, bounds, margin * TempoFormula.ELECTION_MILLIS_MIN)) {
+    if (isTimeoutCloseToBest(measured, bounds, margin * Profile.STANDARD.electionMillisMin())) {
       return Set.of();
     }
     List<Set<String>> choices = subsets(reached, Math.min(spare, EXCLUDED_MAX));

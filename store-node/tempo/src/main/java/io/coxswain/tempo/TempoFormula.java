@@ -17,12 +17,15 @@ import java.util.stream.Stream;
 /// J = 4 (m + fsync), at least 50 ms, at most E                       election timer jitter
 /// ```
 ///
-/// `10 m`, `5 h` and the limit of 50 s are etcd's documented rules; a [Profile] changes the 50 ms and the 10. [StallModel] gives the cost.
+/// `10 m`, `5 h` and the limit of 50 s are etcd's documented rules; a [Profile] changes the 50 ms, the 300 ms and the 10.
+/// [StallModel] gives the cost.
 /// `|E - R|` is the cost of failures that were not observed. Above `R`, it is the extra delay of
 /// one failover per hour. Below `R`, it is the risk of elections caused by jitter.
 public final class TempoFormula {
 
-  static final long ELECTION_MILLIS_MIN = 300;
+  /// An election needs three fsyncs in a row, so a timeout below the standard minimum must allow
+  /// for this many.
+  private static final int SYNCS_PER_ELECTION = 4;
 
   private final Measurements measured;
   private final TempoBounds bounds;
@@ -53,7 +56,14 @@ public final class TempoFormula {
   }
 
   private long minTimeoutMillis() {
-    return Math.max(ELECTION_MILLIS_MIN, Timing.HEARTBEATS_PER_ELECTION * heartbeat);
+    return Math.max(floorMillis(), Timing.HEARTBEATS_PER_ELECTION * heartbeat);
+  }
+
+  private long floorMillis() {
+    return Math.clamp(
+        Math.round(SYNCS_PER_ELECTION * measured.syncMillis()),
+        bounds.profile().electionMillisMin(),
+        Profile.STANDARD.electionMillisMin());
   }
 
   StallModel stallModel() {
@@ -139,7 +149,7 @@ public final class TempoFormula {
     if (times * roundTrip >= minTimeoutMillis()) {
       return new Cause(Binding.ROUND_TRIP, times + " x " + describeSlowestLink());
     }
-    return minTimeoutMillis() > ELECTION_MILLIS_MIN
+    return minTimeoutMillis() > floorMillis()
         ? new Cause(Binding.HEARTBEAT, "5 heartbeats of " + heartbeat + " ms")
         : new Cause(
             Binding.FLOOR,

@@ -23,7 +23,8 @@ class TempoFormulaTest {
     "170, STANDARD, 200/2000, ROUND_TRIP",
     "400, STANDARD, 400/4000, ROUND_TRIP",
     "5000, STANDARD, 5000/50000, ROUND_TRIP",
-    "0.5, FAST, 20/300, FLOOR",
+    "0.5, FAST, 20/160, FLOOR",
+    "43, FAST, 50/250, HEARTBEAT",
     "160, FAST, 160/800, ROUND_TRIP",
     "170, FAST, 200/1000, HEARTBEAT"
   })
@@ -79,7 +80,16 @@ class TempoFormulaTest {
     assertThat(election()).isGreaterThan(400);
 
     cluster.bounds = TempoBounds.of(0, 0, Profile.FAST);
-    assertThat(election()).isEqualTo(300);
+    assertThat(election()).isEqualTo(160);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"40, 160", "45, 200", "60, 250", "75, 300", "900, 300"})
+  void profileFastGoesBelowTheStandardMinimumOnlyOnFastDisks(double syncMillis, long election) {
+    cluster.bounds = TempoBounds.of(0, 0, Profile.FAST);
+    cluster.sync = syncMillis;
+
+    assertThat(election()).isEqualTo(election);
   }
 
   @Test

@@ -45,6 +45,11 @@ record NodeFacts(
   }
 
   @Override
+  public boolean hasLostLeader() {
+    return consensus.isLeaderlessFor(1);
+  }
+
+  @Override
   public boolean isLearner() {
     return consensus.view().learner();
   }

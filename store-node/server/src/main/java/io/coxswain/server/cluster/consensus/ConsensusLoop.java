@@ -119,6 +119,11 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     return views.view();
   }
 
+  /// See [ConsensusView#isLeaderlessFor]. Thread-safe.
+  public boolean isLeaderlessFor(int timeouts) {
+    return view().isLeaderlessFor(timeouts, clock.nanoTime());
+  }
+
   /// Whether this member is the leader. Thread-safe.
   public boolean isLeader() {
     return views.isLeader();

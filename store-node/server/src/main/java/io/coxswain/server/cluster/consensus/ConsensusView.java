@@ -1,9 +1,12 @@
 package io.coxswain.server.cluster.consensus;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import io.coxswain.api.error.WireError;
 import io.coxswain.raft.HardState;
 import io.coxswain.raft.Ready;
 import io.coxswain.raft.RoleKind;
+import io.coxswain.tempo.Profile;
 
 /// A snapshot of the consensus state for other threads, published atomically.
 ///
@@ -20,6 +23,15 @@ public record ConsensusView(
     long electedNanos,
     long electionNanos,
     boolean learner) {
+
+  /// Whether this member has not heard from a leader for that many election timeouts, counting the
+  /// one after which it gave up the last leader. A timeout below the standard profile's minimum
+  /// counts as that minimum, so that a faster failover does not give clients `no leader` sooner.
+  public boolean isLeaderlessFor(int timeouts, long nowNanos) {
+    long timeout =
+        Math.max(electionNanos, MILLISECONDS.toNanos(Profile.STANDARD.electionMillisMin()));
+    return leader == 0 && nowNanos - leaderSinceNanos + electionNanos >= timeouts * timeout;
+  }
 
   /// Chooses etcd's timeout error for a call that began at `startNanos`. The error blames a leader
   /// failure if the call began shortly before the last election. As in etcd, a cluster that elects

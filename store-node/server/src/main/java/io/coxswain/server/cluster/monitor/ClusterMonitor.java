@@ -41,9 +41,9 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterMonitor.class);
   private static final long ROUND_NANOS = 500_000_000L;
 
-  /// Streams that require a leader are closed after this many election timeouts without one, as in
-  /// etcd.
-  private static final int LEADERLESS_ELECTIONS = 3;
+  /// Streams that require a leader are closed after this many election timeouts of its silence: one
+  /// to give it up and three more, as in etcd.
+  private static final int LEADERLESS_ELECTIONS = 4;
 
   /// The delay before warning that the feature level is too low for `--site`. A new cluster raises
   /// its level well within this time.
@@ -308,11 +308,8 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   }
 
   private void endStreamsIfLeaderlessOrFenced() {
-    ConsensusView view = member.view().get();
     boolean leaderless =
-        view.leader() == 0
-            && clock.nanoTime() - view.leaderSinceNanos()
-                > LEADERLESS_ELECTIONS * view.electionNanos();
+        member.view().get().isLeaderlessFor(LEADERLESS_ELECTIONS, clock.nanoTime());
     if (leaderless || member.state().role() == ClusterRole.FENCED) {
       member.endStreamsThatRequireLeader().run();
     }

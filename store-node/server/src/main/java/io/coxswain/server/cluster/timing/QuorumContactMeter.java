@@ -69,6 +69,7 @@ public final class QuorumContactMeter {
   /// Sets the expected gap: one heartbeat interval plus one round trip.
   public void setExpectedGap(long nanos) {
     expectedGapNanos = nanos;
+    stalls.setExpectedGap(nanos);
   }
 
   /// Returns how far the last hour's contact gaps exceeded the expected gap. Only the excess

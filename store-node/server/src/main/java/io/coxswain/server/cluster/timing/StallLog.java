@@ -16,8 +16,13 @@ import org.jspecify.annotations.Nullable;
 /// its own elections took. The consensus lane writes it, and any thread may read it.
 public final class StallLog {
 
-  /// The shortest stall that is recorded. Shorter ones are far below any election timeout.
-  private static final long STALL_NANOS_MIN = Duration.ofMillis(150).toNanos();
+  /// A stall of this length is always recorded. It is half of the standard profile's shortest
+  /// election timeout.
+  private static final long STALL_NANOS = Duration.ofMillis(150).toNanos();
+
+  /// Shorter stalls count from this many heartbeat intervals, because frequent heartbeats allow a
+  /// shorter election timeout.
+  private static final int STALL_HEARTBEATS = 4;
 
   /// How long a stall is reported. The leader collects stalls every two seconds, so several
   /// collections may fail without losing one.
@@ -38,6 +43,7 @@ public final class StallLog {
   private long dueNanos;
 
   private boolean inContact;
+  private volatile long stallNanosMin = STALL_NANOS;
 
   /// Why this member lost leadership. Non-null from then until a leader is known.
   private @Nullable Kind stepDownCause;
@@ -53,6 +59,11 @@ public final class StallLog {
     this.pausedNanos = pausedNanos;
   }
 
+  /// Sets the time between two responses of a quorum when none is late.
+  void setExpectedGap(long nanos) {
+    stallNanosMin = Math.min(STALL_NANOS, STALL_HEARTBEATS * nanos);
+  }
+
   /// Called on the leader when a follower responds.
   ///
   /// @param lateNanos how long the quorum's response is overdue; negative if it is not due yet
@@ -63,7 +74,7 @@ public final class StallLog {
 
   /// Called when a quorum responds after a delay.
   void onQuorumResponse(long nowNanos, long delayNanos) {
-    if (delayNanos >= STALL_NANOS_MIN) {
+    if (delayNanos >= stallNanosMin) {
       boolean paused = wasMostlyPaused(nowNanos, delayNanos);
       mergeOrAdd(new Stall(paused ? Kind.LEADER_PAUSE : Kind.QUORUM_GAP, nowNanos, delayNanos));
     }
@@ -83,7 +94,7 @@ public final class StallLog {
       return;
     }
     boolean leads = change.role() == RoleKind.LEADER;
-    if (stepDownCause != null && nowNanos - dueNanos >= STALL_NANOS_MIN) {
+    if (stepDownCause != null && nowNanos - dueNanos >= stallNanosMin) {
       // If this member was re-elected, attribute the stall to the quorum: a different leader would
       // not have shortened it.
       mergeOrAdd(new Stall(leads ? Kind.QUORUM_GAP : stepDownCause, nowNanos, nowNanos - dueNanos));

@@ -23,6 +23,10 @@ public interface MemberFacts {
   /// Known leader, 0 if none.
   long leaderId();
 
+  /// Whether requests that require a leader are rejected. With a very short election timeout, this
+  /// starts a little after [#leaderId()] becomes 0.
+  boolean hasLostLeader();
+
   boolean isLearner();
 
   /// Whether this member has applied its own addition to the cluster.

@@ -29,6 +29,17 @@ class StallLogTest {
   }
 
   @Test
+  void shortStallsCountOnlyWithFrequentHeartbeats() {
+    log.setExpectedGap(50 * MILLI);
+    log.onQuorumResponse(1000 * MILLI, 140 * MILLI);
+    log.setExpectedGap(20 * MILLI);
+    log.onQuorumResponse(2000 * MILLI, 70 * MILLI);
+    log.onQuorumResponse(3000 * MILLI, 90 * MILLI);
+
+    assertThat(stalls(4000)).containsExactly("QUORUM_GAP 90");
+  }
+
+  @Test
   void aPauseThatDeposesTheLeaderIsOneStall() {
     pauseMillis = 900;
     log.onQuorumResponse(1900 * MILLI, 900 * MILLI);

@@ -391,6 +391,11 @@ public final class FakeMember
   }
 
   @Override
+  public boolean hasLostLeader() {
+    return leaderId == 0;
+  }
+
+  @Override
   public ClusterRole role() {
     return role;
   }

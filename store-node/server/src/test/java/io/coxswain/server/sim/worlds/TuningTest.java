@@ -276,6 +276,40 @@ public class TuningTest {
   }
 
   @Test
+  void profileFastReplacesASilentLeaderWithin220MillisAndKeepsAHealthyOne() {
+    TunedCluster tuned = new TunedCluster(7, "--tempo=auto", "--tempo-profile=fast");
+    long term = tuned.term();
+    tuned.seconds(300);
+    assertThat(tuned.electionMillis()).isEqualTo(160);
+    assertThat(tuned.term()).isEqualTo(term);
+
+    SimulatedHost follower = tuned.followers().getFirst();
+    TunedCluster.pause(tuned.leader(), 5000);
+    var write = TunedCluster.put(follower.core().orElseThrow());
+    tuned.cluster.run(Duration.ofMillis(220));
+
+    assertThat(write).isCompleted();
+  }
+
+  @Test
+  void profileFastWaitsForAQuorumThatKeepsPausingBriefly() {
+    TunedCluster tuned =
+        new TunedCluster(
+            7,
+            "--tempo=auto",
+            "--tempo-profile=fast",
+            "--heartbeat-interval=20",
+            "--election-timeout=160");
+
+    for (int i = 0; i < 10; i++) {
+      tuned.followers().forEach(follower -> TunedCluster.pause(follower, 130));
+      tuned.seconds(5);
+    }
+
+    assertThat(tuned.electionMillis()).isBetween(200L, 300L);
+  }
+
+  @Test
   void aMemberThatKeepsLosingItsLeaderIsNamed() {
     TunedCluster tuned = settled(7);
     SimulatedHost flapping = tuned.followers().getFirst();

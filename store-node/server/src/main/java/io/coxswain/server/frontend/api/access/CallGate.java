@@ -94,7 +94,7 @@ public final class CallGate implements ServerInterceptor {
     }
     // Accept a stream even while there is no leader, because elections are short and a Go client
     // never reopens a rejected watch. The stream is closed later if no leader is elected.
-    if (!leaderRequired.hasLeader() && unary) {
+    if (!leaderRequired.hasLeader() && unary && facts.hasLostLeader()) {
       return rejectCall(call, leaderRequired.noLeaderStatus());
     }
     return unary
