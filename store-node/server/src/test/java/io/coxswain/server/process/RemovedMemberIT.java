@@ -36,8 +36,9 @@ class RemovedMemberIT {
     SequencedMap<String, Path> data = new LinkedHashMap<>();
     List.of("a", "b", "c").forEach(name -> data.put(name, directory.resolve(name)));
     LinkRules links = new LinkRules();
-    try (ProcessCluster cluster =
-        new ProcessCluster(data, directory, List.of("--strict-reconfig-check=false"), links)) {
+    // On a slow machine, the member would notice the cut link first, and redirect the requests.
+    List<String> flags = List.of("--strict-reconfig-check=false", "--redirect-clients=false");
+    try (ProcessCluster cluster = new ProcessCluster(data, directory, flags, links)) {
       cluster.start();
       cluster.settle();
       MemberProcess leader = cluster.awaitLeadingMember();
