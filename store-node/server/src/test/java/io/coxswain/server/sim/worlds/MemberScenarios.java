@@ -1,9 +1,11 @@
 package io.coxswain.server.sim.worlds;
 
 import io.coxswain.server.cluster.consensus.ConsensusLoopTest;
+import io.coxswain.server.cluster.consensus.RequestIdsTest;
 import io.coxswain.server.node.ApplyListenerTest;
 import io.coxswain.server.statemachine.lease.LessorTest;
 import io.coxswain.server.storage.wal.LogWriterTest;
+import java.io.IOException;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
@@ -18,6 +20,7 @@ public final class MemberScenarios implements LongConsumer {
     new ConsensusLoopTest().anFsyncDoesNotReleaseTheVoteOfALaterBatch();
     new ConsensusLoopTest().whatADeposedLeaderWantsIsNotPassedOnToTheNext();
     runLogWriterTest();
+    runRequestIdsTest();
     new SingleMemberGuardTest().itStopsBeforeItServesAnybody();
     new SingleMemberGuardTest().cutOffItFoundsAgainAndStopsAtTheFirstCall();
     new FeatureLevelTest()
@@ -33,6 +36,14 @@ public final class MemberScenarios implements LongConsumer {
       test.open();
       test.theTermVoteAndCommitIndexReachTheWal();
     } catch (Exception failure) {
+      throw new AssertionError(failure);
+    }
+  }
+
+  private static void runRequestIdsTest() {
+    try {
+      new RequestIdsTest().noIdRepeatsAfterAPowerLoss();
+    } catch (IOException failure) {
       throw new AssertionError(failure);
     }
   }
