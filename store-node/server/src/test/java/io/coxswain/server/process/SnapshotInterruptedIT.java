@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.api.etcd.PutRequest;
-import io.coxswain.harness.LinkRules;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.ProcessCluster;
 import java.io.IOException;
@@ -12,11 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.SequencedMap;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Interrupts a snapshot transfer between real processes. It must resume or start again, and leave
-/// no files behind.
+/// A snapshot on its way between real processes when one of the two ends is killed: it resumes or starts again,
+/// and leaves no files behind. A connection that is cut: `SnapshotTransferTest`.
 @Timeout(600)
 class SnapshotInterruptedIT {
   private static final int VALUE_BYTES = 1 << 20;
@@ -36,21 +31,17 @@ class SnapshotInterruptedIT {
 
   @TempDir Path directory;
 
-  private final LinkRules links = new LinkRules();
   private ProcessCluster cluster;
   private MemberProcess behind;
   private long revision;
 
   @BeforeEach
   void leaveOneBehind() throws Exception {
-    SequencedMap<String, Path> data = new TreeMap<>();
-    Stream.of("a", "b", "c").forEach(name -> data.put(name, directory.resolve(name)));
     cluster =
         new ProcessCluster(
-            data,
             directory,
-            List.of(SLOW, "--snapshot-count=5", "--snapshot-catchup-entries=1"),
-            links);
+            List.of("a", "b", "c"),
+            List.of(SLOW, "--snapshot-count=5", "--snapshot-catchup-entries=1"));
     cluster.start();
     behind = cluster.member("c");
     long id = behind.status().getHeader().getMemberId();
@@ -111,34 +102,6 @@ class SnapshotInterruptedIT {
     sender.await("to be back", () -> sender.status().getHeader().getRevision() >= revision);
     // It may lead again, and send another.
     sender.await("to tidy up", () -> files(sender, "outgoing").isEmpty());
-  }
-
-  @Test
-  void aResetUnderWritesResumesAfterTheReceivedBytes() throws Exception {
-    MemberProcess leader = cluster.awaitLeadingMember();
-    behind.await("to receive a value", () -> incomingBytes() > VALUE_BYTES);
-    // These writes cause flushes, after which RocksDB rewrites the files that are being sent.
-    for (int i = 0; i < 40; i++) {
-      leader.put("key-" + i % VALUES, "overwritten");
-    }
-    revision = leader.status().getHeader().getRevision();
-
-    links.reset(new LinkRules.Way(leader.name(), behind.name()));
-
-    awaitTheWhole(leader);
-    Matcher resumed =
-        Pattern.compile("resuming an interrupted snapshot.*?\"bytes\":(\\d+)")
-            .matcher(behind.log());
-    assertThat(resumed.find()).as("the transfer resumed").isTrue();
-    assertThat(Long.parseLong(resumed.group(1))).as("reused bytes").isGreaterThan(VALUE_BYTES);
-  }
-
-  private long incomingBytes() {
-    return incoming(behind).stream()
-        .map(transfer -> "incoming/" + transfer)
-        .flatMap(transfer -> files(behind, transfer).stream().map(file -> transfer + "/" + file))
-        .mapToLong(file -> behind.data().resolve("member").resolve(file).toFile().length())
-        .sum();
   }
 
   private void awaitTheWhole(MemberProcess other) throws InterruptedException {
