@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class TempoFormulaTest {
   private final Cluster cluster = new Cluster();
@@ -81,6 +82,25 @@ class TempoFormulaTest {
 
     cluster.bounds = TempoBounds.of(0, 0, Profile.FAST);
     assertThat(election()).isEqualTo(160);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"QUORUM_GAP", "LEADER_PAUSE", "LEADER_CUT_OFF"})
+  void profileFastNeverWaitsLongerThanStandardForTheSameStalls(Stall.Kind kind) {
+    for (long millis = 150; millis < 5000; millis += millis / 10) {
+      for (int secondsApart : new int[] {2, 10, 60}) {
+        cluster.forgetStalls();
+        cluster.stalls(6, secondsApart, kind, millis);
+        cluster.bounds = TempoBounds.of(0, 0, Profile.STANDARD);
+        long standard = election();
+
+        cluster.bounds = TempoBounds.of(0, 0, Profile.FAST);
+
+        assertThat(election())
+            .as("stalls of %d ms, %d s apart", millis, secondsApart)
+            .isLessThanOrEqualTo(standard);
+      }
+    }
   }
 
   @ParameterizedTest
