@@ -119,7 +119,8 @@ def merge(folder: pathlib.Path, description: str) -> str:
         for kind, peer, nanos, values in merger.lines(name):
             sections[KINDS.index(kind), f"{name} {kind} {peer}"].append((millis(nanos), " ".join(map(str, values))))
     marks = (line.split(" ", 1) for line in (folder / "marks").read_text().splitlines())
-    sections[len(KINDS), "- mark"] = [(millis(int(nanos)), text) for nanos, text in marks]
+    for marked_nanos, text in marks:
+        sections[len(KINDS), "- mark"].append((millis(int(marked_nanos)), text))
     began = min(lines[0][0] for lines in sections.values())
     out = [f"# {description}"]
     for (_, heading), lines in sorted(sections.items()):
