@@ -605,10 +605,10 @@ spec:
                   \ cluster can connect. Changes apply without a restart."
                 properties:
                   clients:
-                    description: "Peers that may connect to port 2379, in the format\
-                      \ of a NetworkPolicy's ingress from. Include anything that scrapes\
-                      \ metrics from that port. The members and the operator are always\
-                      \ allowed. Default: all pods in the cluster's namespace."
+                    description: "Peers that may connect to the client and metrics\
+                      \ ports, in the format of a NetworkPolicy's ingress from. Include\
+                      \ anything that scrapes metrics. The members and the operator\
+                      \ are always allowed. Default: all pods in the cluster's namespace."
                     items:
                       type: "object"
                       x-kubernetes-preserve-unknown-fields: true
@@ -2634,8 +2634,9 @@ spec:
                 - "member"
                 type: "object"
               restart:
-                description: "Performs a rolling restart, with the leader last. Each\
-                  \ restart waits until all members are healthy."
+                description: "Performs a rolling restart, with the leader last. Unhealthy\
+                  \ members restart first. Every other restart waits until all members\
+                  \ are healthy."
                 properties:
                   members:
                     description: "The members to restart, such as config-1. Default:\

@@ -169,8 +169,9 @@ spec:
                 - "member"
                 type: "object"
               restart:
-                description: "Performs a rolling restart, with the leader last. Each\
-                  \ restart waits until all members are healthy."
+                description: "Performs a rolling restart, with the leader last. Unhealthy\
+                  \ members restart first. Every other restart waits until all members\
+                  \ are healthy."
                 properties:
                   members:
                     description: "The members to restart, such as config-1. Default:\

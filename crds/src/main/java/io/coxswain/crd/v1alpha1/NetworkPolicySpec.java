@@ -22,9 +22,10 @@ public record NetworkPolicySpec(
         @Default("true")
         @Nullable Boolean enabled,
     @JsonPropertyDescription(
-            "Peers that may connect to port 2379, in the format of a NetworkPolicy's ingress from."
-                + " Include anything that scrapes metrics from that port. The members and the"
-                + " operator are always allowed. Default: all pods in the cluster's namespace.")
+            "Peers that may connect to the client and metrics ports, in the format of a"
+                + " NetworkPolicy's ingress from. Include anything that scrapes metrics. The"
+                + " members and the operator are always allowed. Default: all pods in the"
+                + " cluster's namespace.")
         @Size(max = 100) @Nullable List<NetworkPolicyPeer> clients)
     implements NetworkPolicySpecBuilder.With {
   /// The default, used if `spec.networkPolicy` is omitted.

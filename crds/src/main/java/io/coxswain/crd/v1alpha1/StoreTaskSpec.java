@@ -35,8 +35,8 @@ public record StoreTaskSpec(
     @JsonPropertyDescription("Transfers leadership to another member.")
         @Nullable MoveLeader moveLeader,
     @JsonPropertyDescription(
-            "Performs a rolling restart, with the leader last. Each restart waits until all members"
-                + " are healthy.")
+            "Performs a rolling restart, with the leader last. Unhealthy members restart first."
+                + " Every other restart waits until all members are healthy.")
         @Nullable Restart restart,
     @JsonPropertyDescription(
             "Deletes one member's data and replaces it with a new member that replicates from the"

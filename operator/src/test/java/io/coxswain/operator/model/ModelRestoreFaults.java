@@ -80,7 +80,7 @@ final class ModelRestoreFaults {
       case 4, 5 -> recreate();
       case 6 -> schedule("61 3 * * *");
       default ->
-          // Staging discards an earlier restore that no member has started from (docs/limits.md).
+          // Staging discards an earlier restore that no member has started from.
           cluster.status.openRecovery().isEmpty()
                   && cluster.tasks.all.removeIf(
                       task -> task.isUnfinished() && task.spec().restore() != null)
