@@ -219,7 +219,7 @@ public final class ClientApi {
     responseBudget.tick();
     scheduled.tick();
     access.tick();
-    var _ = leaderRequired.hasLeader();
+    leaderRequired.observeLeader();
     usage.tick();
     Health health = facts.health();
     boolean serving = health.getSickness() == Sickness.NONE && !health.getRecovering();

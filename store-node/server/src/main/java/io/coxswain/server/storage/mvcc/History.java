@@ -43,7 +43,7 @@ final class History {
       return cached;
     }
     try {
-      return decode(revision, store.get(Family.HISTORY, keyOf(revision)), true);
+      return decodeAndCache(revision, store.get(Family.HISTORY, keyOf(revision)), true);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read revision " + revision, e);
     }
@@ -64,7 +64,7 @@ final class History {
     KeyValue found = cache.get(revision);
     try {
       if (found == null) {
-        found = decode(revision, view.get(Family.HISTORY, keyOf(revision)), evict);
+        found = decodeAndCache(revision, view.get(Family.HISTORY, keyOf(revision)), evict);
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read revision " + revision, e);
@@ -80,7 +80,8 @@ final class History {
     return new HistoryKey(revision, false).encode();
   }
 
-  private @Nullable KeyValue decode(Revision revision, byte @Nullable [] encoded, boolean evict) {
+  private @Nullable KeyValue decodeAndCache(
+      Revision revision, byte @Nullable [] encoded, boolean evict) {
     if (encoded == null) {
       return null;
     }

@@ -92,9 +92,10 @@ public final class CallGate implements ServerInterceptor {
     if (!"true".equals(headers.get(REQUIRE_LEADER))) {
       return next.startCall(call, headers);
     }
+    leaderRequired.observeLeader();
     // Accept a stream even while there is no leader, because elections are short and a Go client
     // never reopens a rejected watch. The stream is closed later if no leader is elected.
-    if (!leaderRequired.hasLeader() && unary && facts.hasLostLeader()) {
+    if (unary && facts.hasLostLeader()) {
       return rejectCall(call, leaderRequired.noLeaderStatus());
     }
     return unary

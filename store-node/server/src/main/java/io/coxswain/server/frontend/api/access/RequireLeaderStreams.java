@@ -29,14 +29,11 @@ public final class RequireLeaderStreams {
     this.facts = facts;
   }
 
-  /// Returns whether this member knows a leader. Call it regularly, because it also records that
-  /// this member has seen a leader, which [#noLeaderStatus] needs to know.
-  public boolean hasLeader() {
-    boolean has = facts.leaderId() != 0;
-    if (has && !hadLeader) {
+  /// Records whether this member knows a leader, for [#noLeaderStatus]. Call it regularly.
+  public void observeLeader() {
+    if (!hadLeader && facts.leaderId() != 0) {
       hadLeader = true;
     }
-    return has;
   }
 
   /// Returns the error for a call that requires a leader when there is none.
