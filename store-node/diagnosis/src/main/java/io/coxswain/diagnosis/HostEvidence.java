@@ -98,12 +98,13 @@ record HostEvidence(Telemetry measured, Thresholds limits, boolean lastMinute) {
     return waits.getCount() > 0 && measured.getPauses().getRecurringMillis() <= explained;
   }
 
-  /// Whether a current or past CPU shortage caused the recurring pauses. Infrequent pauses still
-  /// count as recurring after the shortage has ended.
+  /// Whether a current or past CPU shortage caused the recurring pauses.
   boolean arePausesDueToCpuShortage() {
-    if (cpuShortage().isPresent()) {
-      return cpuExplainsPauses();
-    }
+    return (cpuShortage().isPresent() && cpuExplainsPauses()) || didPausesEndWithLongCpuWaits();
+  }
+
+  /// Infrequent pauses still count as recurring after their CPU shortage has ended or eased.
+  private boolean didPausesEndWithLongCpuWaits() {
     double pause = measured.getPauses().getRecurringMillis();
     return limitToLastMinute().longestPeakMillis(measured.getPauses()) < pause / 2
         && pause <= WAITS_IN_A_ROW * measured.getCpuWaits().getLongestMillis();

@@ -222,6 +222,16 @@ class AttributionTest {
     assertThat(named()).containsExactly("LongPauses c");
   }
 
+  @ParameterizedTest
+  @CsvSource({"70, false", "1398, true"})
+  void pausesThatEndedWhenACpuShortageEasedAreNotFreezes(double lastMinuteMillis, boolean freezes) {
+    onBusyHost(2, 35);
+    patient.member(2).getCpuWaitsBuilder().setLongestMillis(845).setRecentMillis(342);
+    patient.member(2).getHostBuilder().setRunQueueShare(0.2);
+    patient.member(2).setPauses(recurring(1398).toBuilder().setLastMinuteMillis(lastMinuteMillis));
+    assertThat(named().contains("LongPauses b")).isEqualTo(freezes);
+  }
+
   @Test
   void anEchoThatIsRetransmittedOnItsWayBackIsNoJitter() {
     patient.link(1, 2).setLoss(0.033).setLosing(true);
