@@ -30,6 +30,9 @@ final class Dialers {
 
   /// The member that holds the socket with this local port.
   String of(int port) throws IOException {
+    if (processIds.get().isEmpty()) {
+      return UNKNOWN; // Reading the socket table would delay each connection by many milliseconds.
+    }
     Optional<String> inode = inode(SOCKETS, port).or(() -> inodeV6(port));
     if (inode.isEmpty()) {
       return UNKNOWN;
