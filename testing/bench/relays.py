@@ -27,6 +27,11 @@ class Relays:
         print(round(max(0, seconds - jitter) * 1e9), round(2 * jitter * 1e9), file=self.process.stdin, flush=True)
         self._response()
 
+    def reset(self) -> None:
+        """Resets each open connection when it next carries data."""
+        print("reset", file=self.process.stdin, flush=True)
+        self._response()
+
     def _response(self) -> str:
         assert self.process.stdout
         line: str = self.process.stdout.readline()

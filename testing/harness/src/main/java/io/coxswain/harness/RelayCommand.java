@@ -45,13 +45,17 @@ public final class RelayCommand {
       ports.add(Integer.toString(relay.port()));
     }
     System.out.println(String.join(" ", ports));
-    new BufferedReader(new InputStreamReader(System.in, UTF_8))
-        .lines()
-        .map(line -> line.split(" ", 2))
-        .forEach(nanos -> {
-          rules.set(ANY, new Rule(false, Long.parseLong(nanos[0]), Long.parseLong(nanos[1])));
-          System.out.println("set");
-        });
+    new BufferedReader(new InputStreamReader(System.in, UTF_8)).lines().forEach(this::apply);
+  }
+
+  private void apply(String line) {
+    if (line.equals("reset")) {
+      rules.reset(ANY);
+    } else {
+      String[] nanos = line.split(" ", 2);
+      rules.set(ANY, new Rule(false, Long.parseLong(nanos[0]), Long.parseLong(nanos[1])));
+    }
+    System.out.println("set");
   }
 
   private void redirected(int port, Map<String, String> options)
