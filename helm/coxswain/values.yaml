@@ -51,7 +51,7 @@ serviceAccount:
 replicas: 1
 
 # Resources of the operator. The default memory limit is enough for about 1000 three-member clusters
-# (see docs/benchmarks.md).
+# (see docs/production.md).
 resources:
   requests:
     cpu: 50m

@@ -25,7 +25,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// Prints the figures of `docs/benchmarks.md`. `COXSWAIN_CLUSTERS` says how many there are (1000), `COXSWAIN_REST_MINUTES` how long they are watched at rest (25).
+/// Prints the figures of `docs/production.md`. `COXSWAIN_CLUSTERS` says how many there are (1000), `COXSWAIN_REST_MINUTES` how long they are watched at rest (25).
 @EndToEnd("One operator manages 1000 clusters of simulated members.")
 class ManyClustersTest {
   private static final String NAMESPACE = "many";

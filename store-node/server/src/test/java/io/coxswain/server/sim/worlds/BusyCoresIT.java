@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The diagnosis of whole members on [BusyCores]. `-Dcoxswain.seeds=100` runs the injections of `docs/benchmarks.md`.
+/// The diagnosis of whole members on [BusyCores]. `-Dcoxswain.seeds=100` runs a hundred injections.
 class BusyCoresIT {
   @Test
   void noInjectedFaultIsBlamedOnSomethingElse() {
