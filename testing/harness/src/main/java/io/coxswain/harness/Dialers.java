@@ -30,7 +30,8 @@ final class Dialers {
 
   /// The member that holds the socket with this local port.
   String of(int port) throws IOException {
-    if (processIds.get().isEmpty()) {
+    Map<String, Long> members = processIds.get();
+    if (members.isEmpty()) {
       return UNKNOWN; // Reading the socket table would delay each connection by many milliseconds.
     }
     Optional<String> inode = inode(SOCKETS, port).or(() -> inodeV6(port));
@@ -38,7 +39,7 @@ final class Dialers {
       return UNKNOWN;
     }
     String file = "socket:[" + inode.get() + "]";
-    return processIds.get().entrySet().stream()
+    return members.entrySet().stream()
         .filter(member -> member.getValue() != 0 && holds(member.getValue(), file))
         .map(Map.Entry::getKey)
         .findFirst()
