@@ -142,9 +142,12 @@ class HttpBytesOracleIT {
       recordBytes(chunk);
     }
 
-    /// Leaves out the error's text, which in etcd describes its internal connection.
+    /// Leaves out the error's text, which in etcd describes its internal connection. Both ends of
+    /// that connection close at once, so etcd sometimes reports CANCELLED instead of UNAVAILABLE. A
+    /// member must always report UNAVAILABLE.
     private void recordShutdown(RawResponse stream) throws IOException {
-      recordBytes(stream.readChunk().replaceFirst("\"message\":\".+\"", "MESSAGE"));
+      String error = stream.readChunk().replaceFirst("\"message\":\".+\"", "MESSAGE");
+      recordBytes(isEtcd ? error.replace("\"code\":1,", "\"code\":14,") : error);
       assertThat(stream.readChunk()).isEmpty();
     }
 
