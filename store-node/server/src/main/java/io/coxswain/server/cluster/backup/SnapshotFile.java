@@ -72,8 +72,9 @@ public record SnapshotFile(BoltReader buckets, Future<String> checksum) {
 
   private static String hash(Disk.File file, long end, boolean skipHashCheck) throws IOException {
     MessageDigest digest = EtcdSchema.sha256();
+    ByteBuffer buffer = ByteBuffer.allocate(READ_BYTES);
     for (long at = 0; at < end; at += READ_BYTES) {
-      digest.update(BoltReader.read(file, at, (int) Math.min(READ_BYTES, end - at)));
+      digest.update(BoltReader.read(file, at, (int) Math.min(READ_BYTES, end - at), buffer));
     }
     byte[] found = digest.digest();
     if (!skipHashCheck

@@ -1,6 +1,7 @@
 package io.coxswain.server.cluster.backup;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.coxswain.api.admin.Tenant;
 import io.coxswain.api.auth.Role;
@@ -123,7 +124,7 @@ public final class SnapshotImport {
     readBucket(
         EtcdSchema.KEY,
         entry -> {
-          history.add(batch, entry.key(), KeyValue.parseFrom(entry.value()));
+          history.add(batch, entry.key(), parseWithoutCopy(entry.value()));
           requireFitsInMemory(history.indexBytes());
         });
     history.visitLeasedKeys((key, lease) -> {
@@ -145,6 +146,16 @@ public final class SnapshotImport {
         appliedIndex,
         start,
         tenants);
+  }
+
+  /// The result shares the bytes of its page, so keeping it would keep the whole page in memory.
+  private static KeyValue parseWithoutCopy(ByteString stored)
+      throws InvalidProtocolBufferException {
+    CodedInputStream in = stored.newCodedInput();
+    in.enableAliasing(true);
+    KeyValue keyValue = KeyValue.parser().parseFrom(in);
+    in.checkLastTagWas(0); // Parsing also stops at a stray end-group tag.
+    return keyValue;
   }
 
   private void warnOfDroppedTenants() {

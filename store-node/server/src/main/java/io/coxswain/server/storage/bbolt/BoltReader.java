@@ -192,7 +192,13 @@ public final class BoltReader {
 
   /// Reads exactly `bytes` bytes into a little-endian buffer.
   public static ByteBuffer read(Disk.File file, long offset, int bytes) throws IOException {
-    ByteBuffer buffer = Page.allocateBuffer(bytes);
+    return read(file, offset, bytes, Page.allocateBuffer(bytes));
+  }
+
+  /// Replaces the content of `buffer` with exactly `bytes` bytes, and returns it.
+  public static ByteBuffer read(Disk.File file, long offset, int bytes, ByteBuffer buffer)
+      throws IOException {
+    buffer.clear();
     while (buffer.position() < bytes) {
       // Limit each read, because the JDK allocates a direct buffer of the same size.
       buffer.limit(Math.min(bytes, buffer.position() + PAGE_BYTES_MAX));
