@@ -3,6 +3,7 @@ package io.coxswain.cli.command;
 import io.coxswain.cli.cluster.EndpointCluster;
 import io.coxswain.cli.cluster.Members;
 import io.coxswain.cli.cluster.UserError;
+import io.coxswain.cli.etcd.evidence.TimeoutFlags;
 import io.coxswain.cli.etcd.evidence.Timeouts;
 import io.coxswain.cli.etcd.input.GoDuration;
 import java.net.URI;
@@ -10,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -95,11 +95,12 @@ final class EtcdOptions {
     if (seconds() < 1 || seconds() > SECONDS_MAX) {
       throw new UserError("--seconds must be from 1 to %d.", SECONDS_MAX);
     }
-    if (timeouts().filter(given -> !given.acceptedByEtcd()).isPresent()) {
+    Timeouts given = timeouts().applyTo(Timeouts.DEFAULT);
+    if (!given.acceptedByEtcd()) {
       throw new UserError(
           "etcd does not start with %s. Both are in milliseconds, and the election timeout is from"
-              + " five heartbeat intervals to 50000.",
-          timeouts().orElseThrow().flags());
+              + " five heartbeat intervals to 50000. If etcd sets both flags, pass both.",
+          given.flags());
     }
     if (storeCluster != null && !storeCluster.matches("[a-z]([-a-z0-9]{0,38}[a-z0-9])?")) {
       throw new UserError(
@@ -115,13 +116,8 @@ final class EtcdOptions {
     return Objects.requireNonNullElse(seconds, SECONDS_DEFAULT);
   }
 
-  Optional<Timeouts> timeouts() {
-    return heartbeat == null && election == null
-        ? Optional.empty()
-        : Optional.of(
-            new Timeouts(
-                Objects.requireNonNullElse(heartbeat, Timeouts.DEFAULT.heartbeatMillis()),
-                Objects.requireNonNullElse(election, Timeouts.DEFAULT.electionMillis())));
+  TimeoutFlags timeouts() {
+    return new TimeoutFlags(heartbeat, election);
   }
 
   List<String> files() {

@@ -294,6 +294,58 @@ class DiagnoseFilesTest {
   }
 
   @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          SlowDisk(a)     | slow fdatasync                              | 'took':'2s'
+          SpaceExceeded() | alarm raised                                | 'alarm':'NOSPACE'
+          UnknownDelay(a) | leader failed to send out heartbeat on time | 'exceeded-duration':'3s'
+          UnknownDelay(a) | apply request took too long                 | 'took':'1s'
+          Overloaded(a)   | apply request took too long                 | 'took':'1s','response':'range_response_count:9000 size:70'
+          """)
+  void noWarningInTheMetricsHidesAHarmfulFindingInTheLog(
+      String harmful, String message, String fields) throws IOException {
+    String log = save("a.log", start("a1", "a") + zap(message, fields).repeat(10));
+    String healthy = metrics("a1", 1, 100, 0);
+
+    for (String reading :
+        List.of(
+            healthy.replace("0.008\"} 100", "0.016\"} 0").replace("1.024", "0.032"),
+            healthy + "etcd_server_quota_backend_bytes 100\netcd_mvcc_db_total_size_in_bytes 85\n",
+            healthy + "etcd_server_heartbeat_send_failures_total 50\n",
+            healthy + "etcd_server_slow_apply_total 50\n")) {
+      Result both = run(reading.getBytes(UTF_8), "-o", "json", "--metrics", "-", "--logs", log);
+
+      assertThat(findings(reading)).matches("\\w+\\(stdin\\)\\?");
+      assertThat(findings(new ObjectMapper().readTree(both.out())).split(" ", -1))
+          .as(reading)
+          .contains(harmful);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NOSPACE", "CORRUPT"})
+  void aLoggedAlarmBlocksTheImport(String alarm) {
+    byte[] log = zap("alarm raised", "'alarm':'%s'".formatted(alarm)).getBytes(UTF_8);
+
+    assertThat(run(log, "--logs", "-", "--store-cluster", "config").out())
+        .contains("# BLOCKER: etcd's %s alarm".formatted(alarm));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--election-timeout=5000, --heartbeat-interval=500 --election-timeout=5000",
+    "--heartbeat-interval=200, --heartbeat-interval=200 --election-timeout=2500",
+    "--election-timeout=1500, --heartbeat-interval=100 --election-timeout=1500"
+  })
+  void oneTimeoutFlagKeepsTheOtherFromTheInputIfEtcdAcceptsBoth(String flag, String current) {
+    assertThat(run(start("a1", "a").getBytes(UTF_8), flag, "--logs", "-").out())
+        .contains("Keep your flags: " + current);
+  }
+
+  @ParameterizedTest
   @CsvSource({"NaN", "+Inf", "-Inf", "-5", "1e999", "0x", "''"})
   void skipsValuesThatAreNoCount(String value) throws IOException {
     String broken =

@@ -1,6 +1,8 @@
 package io.coxswain.cli.etcd.analysis;
 
 import io.coxswain.client.report.Problem;
+import java.util.List;
+import java.util.Optional;
 
 /// The causes of findings about etcd. Where Coxswain's own diagnosis has the same cause, the name
 /// is the same, but the remedy is for etcd. Causes precede their effects.
@@ -78,6 +80,16 @@ enum Cause {
   ///
   /// @param culprit a member, a link as `a to b`, or empty for the whole cluster
   record Finding(Cause cause, String culprit, boolean harmful, String evidence) {
+    /// Returns the first finding, unless it is absent or only the second is harmful.
+    static Optional<Finding> worseOf(Optional<Finding> first, Optional<Finding> second) {
+      return second.filter(one -> one.isWorseThanAll(first.stream().toList())).or(() -> first);
+    }
+
+    /// True if there are no others, or if this is harmful and they are only warnings.
+    boolean isWorseThanAll(List<Finding> others) {
+      return others.stream().allMatch(other -> harmful && !other.harmful);
+    }
+
     Problem toProblem() {
       return new Problem(cause.label, culprit, harmful, null, evidence, "", cause.remedy);
     }

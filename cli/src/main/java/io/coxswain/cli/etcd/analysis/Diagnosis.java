@@ -6,6 +6,7 @@ import io.coxswain.cli.etcd.evidence.LogEvent.Kind;
 import io.coxswain.cli.etcd.evidence.Member;
 import io.coxswain.cli.etcd.evidence.Metric;
 import io.coxswain.cli.etcd.evidence.Observations;
+import io.coxswain.cli.etcd.evidence.TimeoutFlags;
 import io.coxswain.cli.etcd.evidence.Timeouts;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,7 +16,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the rules: first those for causes, then those for symptoms that no cause explains.
+/// Runs the rules: first those for causes, then those for symptoms that no cause explains. A
+/// warning does not explain a harmful symptom.
 public final class Diagnosis {
   private static final int ELECTIONS_MIN = 2;
 
@@ -38,18 +40,18 @@ public final class Diagnosis {
   /// @param name the cluster's name in the report
   /// @param at the time of the report
   /// @param given the timeouts that the user says the members have
-  public static EtcdReport of(
-      String name, String at, Observations cluster, Optional<Timeouts> given) {
+  public static EtcdReport of(String name, String at, Observations cluster, TimeoutFlags given) {
     // The member with the shortest timeout starts the elections.
-    Optional<Member> shortest =
+    Timeouts timeouts =
         cluster.members().stream()
-            .filter(member -> member.timeouts().isPresent())
-            .min(
-                Comparator.comparingLong(
-                    member -> member.timeouts().orElseThrow().electionMillis()));
-    Timeouts timeouts = given.or(() -> shortest.flatMap(Member::timeouts)).orElse(Timeouts.DEFAULT);
+            .flatMap(member -> member.timeouts().stream())
+            .min(Comparator.comparingLong(Timeouts::electionMillis))
+            .map(given::applyTo)
+            .filter(Timeouts::acceptedByEtcd)
+            .orElseGet(() -> given.applyTo(Timeouts.DEFAULT));
     boolean assumed =
-        given.isEmpty() && shortest.flatMap(one -> one.number(Member.ELECTION)).isEmpty();
+        given.electionMillis() == null
+            && !cluster.members().stream().allMatch(Diagnosis::showsElectionTimeout);
 
     List<Link> links = Link.allOf(cluster);
     DistanceRule distance = new DistanceRule(cluster, links);
@@ -87,9 +89,18 @@ public final class Diagnosis {
         null);
   }
 
+  private static boolean showsElectionTimeout(Member member) {
+    return member.number(Member.ELECTION).isPresent() && member.timeouts().isPresent();
+  }
+
   private void checkMember(Member member, List<Link> links) {
     List<Finding> own = new ArrayList<>();
-    DiskRule.find(member).ifPresent(own::add);
+    boolean connected =
+        links.stream()
+            .noneMatch(link -> link.touches(member.name()) && (link.down() || link.outages() > 0));
+    Optional<Finding> hung =
+        connected ? DiskRule.findHung(member, cluster.members()) : Optional.empty();
+    Finding.worseOf(DiskRule.find(member), hung).ifPresent(own::add);
     LoadRule.find(member).ifPresent(own::add);
     HostRule host = new HostRule(member, timeouts);
     // A member that goes down or restarts also stops responding for a while.
@@ -100,24 +111,18 @@ public final class Diagnosis {
               .allMatch(other -> new HostRule(other, timeouts).stalls());
       host.findStalls(othersStall).ifPresent(own::add);
     }
-    boolean connected =
-        links.stream()
-            .noneMatch(link -> link.touches(member.name()) && (link.down() || link.outages() > 0));
-    if (connected && own.stream().noneMatch(one -> one.cause() == Cause.SLOW_DISK)) {
-      DiskRule.findHung(member, cluster.members()).ifPresent(own::add);
-    }
-    if (own.isEmpty()) {
-      host.findLateHeartbeats().ifPresent(own::add);
-    }
+    host.findLateHeartbeats().filter(late -> late.isWorseThanAll(own)).ifPresent(own::add);
     LoadRule.findDefragmentation(member).ifPresent(own::add);
     findings.addAll(own);
   }
 
   private void checkCluster() {
-    if (findings.stream().allMatch(one -> WITHOUT_DELAY.contains(one.cause()))) {
-      cluster
-          .members()
-          .forEach(member -> LoadRule.findSlowRequests(member).ifPresent(findings::add));
+    List<Finding> delays =
+        findings.stream().filter(one -> !WITHOUT_DELAY.contains(one.cause())).toList();
+    for (Member member : cluster.members()) {
+      LoadRule.findSlowRequests(member)
+          .filter(slow -> slow.isWorseThanAll(delays))
+          .ifPresent(findings::add);
     }
     if (Boolean.FALSE.equals(hasLeader())) {
       findings.add(
@@ -126,9 +131,7 @@ public final class Diagnosis {
     }
     checkElections();
     List<Member> known =
-        cluster.members().stream()
-            .filter(one -> one.number(Member.ELECTION).isPresent() && one.timeouts().isPresent())
-            .toList();
+        cluster.members().stream().filter(Diagnosis::showsElectionTimeout).toList();
     if (known.stream().map(Member::timeouts).distinct().count() > 1) {
       String each =
           known.stream()

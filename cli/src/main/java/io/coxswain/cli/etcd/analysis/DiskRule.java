@@ -39,9 +39,11 @@ final class DiskRule {
   private DiskRule() {}
 
   static Optional<Finding> find(Member member) {
-    return slow(member, Metric.WAL_FSYNC, FSYNC_LIMITS, "WAL fsync")
-        .or(() -> slow(member, Metric.BACKEND_COMMIT, COMMIT_LIMITS, "backend commit"))
-        .or(() -> logged(member));
+    Optional<Finding> measured =
+        Finding.worseOf(
+            slow(member, Metric.WAL_FSYNC, FSYNC_LIMITS, "WAL fsync"),
+            slow(member, Metric.BACKEND_COMMIT, COMMIT_LIMITS, "backend commit"));
+    return Finding.worseOf(measured, logged(member));
   }
 
   private static Optional<Finding> slow(

@@ -80,6 +80,10 @@ final class HostRule {
 
   /// Late heartbeats for which no other rule found a cause on this member.
   Optional<Finding> findLateHeartbeats() {
+    return Finding.worseOf(measuredLateHeartbeats(), loggedLateHeartbeats());
+  }
+
+  private Optional<Finding> measuredLateHeartbeats() {
     Scrape increase = member.sample().increase();
     if (lateHeartbeats() >= LATE_HEARTBEATS_MIN) {
       long slow = increase.histogram(Metric.WAL_FSYNC).countAbove(0.064);
@@ -95,6 +99,10 @@ final class HostRule {
           "as the leader, it sent %s late %s. %s"
               .formatted(Words.count(lateHeartbeats(), "heartbeat"), Words.period(member), disk));
     }
+    return Optional.empty();
+  }
+
+  private Optional<Finding> loggedLateHeartbeats() {
     List<LogEvent> late = member.logged(Kind.LATE_HEARTBEAT);
     if (late.isEmpty()) {
       return Optional.empty();

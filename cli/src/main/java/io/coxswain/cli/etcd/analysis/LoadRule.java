@@ -26,6 +26,10 @@ final class LoadRule {
   private LoadRule() {}
 
   static Optional<Finding> find(Member member) {
+    return Finding.worseOf(measuredLoad(member), loggedLoad(member));
+  }
+
+  private static Optional<Finding> measuredLoad(Member member) {
     Sample sample = member.sample();
     Scrape increase = sample.increase();
     double queued = median(sample, scrape -> scrape.value(Metric.PENDING));
@@ -57,6 +61,10 @@ final class LoadRule {
                 evidence));
       }
     }
+    return Optional.empty();
+  }
+
+  private static Optional<Finding> loggedLoad(Member member) {
     List<LogEvent> expensive = member.logged(Kind.EXPENSIVE_REQUEST);
     return expensive.isEmpty()
         ? Optional.empty()
@@ -70,6 +78,10 @@ final class LoadRule {
 
   /// Slow or queued requests in a cluster for which no rule found a cause.
   static Optional<Finding> findSlowRequests(Member member) {
+    return Finding.worseOf(measuredSlowRequests(member), loggedSlowRequests(member));
+  }
+
+  private static Optional<Finding> measuredSlowRequests(Member member) {
     Scrape increase = member.sample().increase();
     double slow = increase.value(Metric.SLOW_REQUESTS);
     double queued = median(member.sample(), scrape -> scrape.value(Metric.PENDING));
@@ -85,6 +97,10 @@ final class LoadRule {
                       Words.period(member),
                       Words.count(queued, "proposal"))));
     }
+    return Optional.empty();
+  }
+
+  private static Optional<Finding> loggedSlowRequests(Member member) {
     List<LogEvent> applies = member.logged(Kind.SLOW_REQUEST);
     List<LogEvent> waits = member.logged(Kind.SLOW_QUORUM);
     if (applies.isEmpty() && waits.isEmpty()) {

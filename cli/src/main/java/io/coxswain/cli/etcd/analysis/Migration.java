@@ -121,11 +121,8 @@ public record Migration(
       blockers.add(
           "etcd has no leader. Restore its quorum, or restore a snapshot instead: docs/backup.md.");
     }
-    cluster
-        .activeAlarms()
-        .forEach(alarm ->
-            blockers.add(
-                "etcd's %s alarm is active. Fix its cause, and disarm it.".formatted(alarm)));
+    SpaceRule.findNoSpaceAlarm(cluster).ifPresent(_ -> blockers.add(alarmBlocker("NOSPACE")));
+    SpaceRule.findCorruptAlarm(cluster).ifPresent(_ -> blockers.add(alarmBlocker("CORRUPT")));
     if (endpoints.isEmpty()) {
       blockers.add(
           "The input has no client URL. Replace %s with those of etcd's members."
@@ -150,6 +147,10 @@ public record Migration(
           "The input has no database size, so the sizes are minimums. Add etcd's metrics.");
     }
     return blockers;
+  }
+
+  private static String alarmBlocker(String alarm) {
+    return "etcd's %s alarm is active. Fix its cause, and disarm it.".formatted(alarm);
   }
 
   private static boolean isLocal(String url) {

@@ -42,11 +42,19 @@ final class SpaceRule {
         findings.add(cause.of(member.name(), alarm || share >= FULL_SHARE, evidence));
       }
     }
-    if (findings.isEmpty()) {
-      alarm(cluster, "NOSPACE", Kind.NO_SPACE, Cause.SPACE_EXCEEDED).ifPresent(findings::add);
+    if (findings.stream().noneMatch(one -> one.cause() == Cause.SPACE_EXCEEDED)) {
+      findNoSpaceAlarm(cluster).ifPresent(findings::add);
     }
-    alarm(cluster, "CORRUPT", Kind.CORRUPT, Cause.CORRUPT_ALARM).ifPresent(findings::add);
+    findCorruptAlarm(cluster).ifPresent(findings::add);
     return findings;
+  }
+
+  static Optional<Finding> findNoSpaceAlarm(Observations cluster) {
+    return alarm(cluster, "NOSPACE", Kind.NO_SPACE, Cause.SPACE_EXCEEDED);
+  }
+
+  static Optional<Finding> findCorruptAlarm(Observations cluster) {
+    return alarm(cluster, "CORRUPT", Kind.CORRUPT, Cause.CORRUPT_ALARM);
   }
 
   private static Optional<Finding> alarm(

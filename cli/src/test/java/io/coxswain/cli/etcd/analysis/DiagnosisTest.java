@@ -105,6 +105,19 @@ class DiagnosisTest {
               etcd.a.set(Metric.IS_LEADER, 1);
               etcd.a.set(Metric.PENDING, 1);
             }),
+        row(
+            "slow backend commits on a mediocre disk",
+            "SlowDisk(a)",
+            KEEP,
+            etcd -> {
+              etcd.a.fsync = 0.025;
+              etcd.eachSecond(_ -> etcd.a.observe(Metric.BACKEND_COMMIT, "", 2, 1));
+            }),
+        row(
+            "a mediocre disk that hangs",
+            "SlowDisk(c)",
+            KEEP,
+            etcd -> etcd.eachSecond(second -> etcd.c.fsync = second < 20 ? 0.025 : 0)),
         row("a hung disk", "SlowDisk(c)", KEEP, etcd -> etcd.at(20, () -> etcd.c.fsync = 0)));
   }
 
@@ -400,6 +413,17 @@ class DiagnosisTest {
 
     assertThat(advice.cost())
         .isEqualTo("a leader failure stops writes for 2.5 s to 5 s instead of 1 s to 2 s");
+    assertThat(advice.assumed()).isTrue();
+  }
+
+  @Test
+  void timeoutsThatOnlyOneMemberShowsAreAnAssumption() {
+    PlayedEtcd etcd = new PlayedEtcd();
+    etcd.a.settings.put(Member.ELECTION, "5000");
+
+    EtcdReport.Advice advice = PlayedEtcd.diagnose(etcd.observe()).advice();
+
+    assertThat(advice.current().electionMillis()).isEqualTo(5000);
     assertThat(advice.assumed()).isTrue();
   }
 

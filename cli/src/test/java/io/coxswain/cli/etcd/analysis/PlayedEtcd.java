@@ -9,11 +9,11 @@ import io.coxswain.cli.etcd.evidence.Sample.Ping;
 import io.coxswain.cli.etcd.evidence.Scrape;
 import io.coxswain.cli.etcd.evidence.Scrape.Part;
 import io.coxswain.cli.etcd.evidence.Scrape.Series;
+import io.coxswain.cli.etcd.evidence.TimeoutFlags;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
@@ -198,6 +198,6 @@ final class PlayedEtcd {
   }
 
   static EtcdReport diagnose(Observations cluster) {
-    return Diagnosis.of("etcd", "2030-01-01T12:00:00Z", cluster, Optional.empty());
+    return Diagnosis.of("etcd", "2030-01-01T12:00:00Z", cluster, new TimeoutFlags(null, null));
   }
 }
