@@ -13,6 +13,7 @@ import io.coxswain.server.base.platform.HostAddresses;
 import io.coxswain.server.base.platform.ServiceManager;
 import io.coxswain.server.base.platform.SystemFiles;
 import io.coxswain.server.cluster.consensus.ElectionWarmUp;
+import io.coxswain.server.frontend.gateway.json.JsonWarmUp;
 import io.coxswain.server.node.warmup.WarmUp;
 import io.coxswain.server.statemachine.membership.ConfigChangeContext;
 import java.io.IOException;
@@ -159,12 +160,13 @@ public final class CoxswainStore {
     }
   }
 
-  /// Preloads the classes of the JSON library and the Raft core in the background, while the main
+  /// Preloads the classes of the JSON libraries and the Raft core in the background, while the main
   /// thread opens ports and waits for peers.
   private static void preloadClasses() {
     var _ =
         ConfigChangeContext.decode(1, ConfigChangeContext.ofInitialMember(1, List.of()).encode());
     var _ = ElectionWarmUp.run();
+    var _ = JsonWarmUp.run();
   }
 
   /// Exits with code 0, as etcd does, after this member was removed from the cluster. In-flight
