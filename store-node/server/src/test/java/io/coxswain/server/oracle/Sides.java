@@ -138,6 +138,11 @@ final class Sides implements AutoCloseable, RandomRequests.Asked {
         && expected.addAll(them.untilSilent())) {
       said.addAll(us.atLeast(expected.size() - said.size()));
     }
+    // A stream that has ended on one side may end much later on the other.
+    if (them.hasEnded() || us.hasEnded()) {
+      expected.addAll(them.untilEnd());
+      said.addAll(us.untilEnd());
+    }
     compare(
         title,
         canonical.apply(expected) + " " + them.end(),
@@ -250,6 +255,14 @@ final class Sides implements AutoCloseable, RandomRequests.Asked {
       return all;
     }
 
+    List<R> untilEnd() {
+      return atLeast(Integer.MAX_VALUE);
+    }
+
+    boolean hasEnded() {
+      return !end.equals("open");
+    }
+
     String end() {
       return end;
     }
@@ -260,7 +273,7 @@ final class Sides implements AutoCloseable, RandomRequests.Asked {
 
     private @org.jspecify.annotations.Nullable R poll(long millis) {
       try {
-        Optional<R> next = answers.poll(end.equals("open") ? millis : 0, TimeUnit.MILLISECONDS);
+        Optional<R> next = answers.poll(hasEnded() ? 0 : millis, TimeUnit.MILLISECONDS);
         return next == null ? null : next.orElse(null);
       } catch (InterruptedException stop) {
         throw new AssertionError(stop);
