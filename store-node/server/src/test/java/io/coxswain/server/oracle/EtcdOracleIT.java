@@ -115,7 +115,9 @@ class EtcdOracleIT {
   /// etcd counts pages of its file, we count bytes; so only that it fills up, what then happens, and the way out are compared.
   @Test
   void aFullStoreRefusesAndRecoversAsEtcds() throws Exception {
-    try (Sides sides = new Sides(directory, "--quota-backend-bytes=" + (256 << 10))) {
+    // etcd updates its size only when it commits to bbolt, by default every 100 ms.
+    try (Sides sides =
+        new Sides(directory, "--quota-backend-bytes=" + (256 << 10), "--backend-batch-limit=1")) {
       fill(sides.theirs);
       fill(sides.ours);
       sides.compare("alarms", alarms(sides.theirs), alarms(sides.ours));
