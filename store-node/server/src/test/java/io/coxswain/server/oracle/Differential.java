@@ -1,5 +1,9 @@
 package io.coxswain.server.oracle;
 
+import io.coxswain.api.etcd.MaintenanceGrpc;
+import io.coxswain.api.etcd.StatusRequest;
+import io.coxswain.harness.Poller;
+import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,6 +84,7 @@ public final class Differential {
                 "--auth-token-ttl=3600",
                 "--heartbeat-interval=20",
                 "--election-timeout=100")) {
+      new Poller(List.of()).until("etcd's storage version", () -> hasStorageVersion(sides.theirs));
       for (String line : authenticated ? AuthOracleIT.ROOT_AND_ANN : List.<String>of()) {
         RequestLines.ask(sides, line);
       }
@@ -98,6 +103,13 @@ public final class Differential {
       }
       return Optional.empty();
     }
+  }
+
+  /// A new etcd reports none until its first periodic bbolt commit, although it already serves.
+  private static boolean hasStorageVersion(ManagedChannel side) {
+    return !Sides.call(side, MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance())
+        .getStorageVersion()
+        .isEmpty();
   }
 
   private static String play(Player player, Step step, String side, Sides sides) throws Exception {
