@@ -23,6 +23,12 @@ public record Migration(
   /// No metric has the keys' length. Kubernetes' keys are shorter than this.
   private static final int KEY_BYTES = 100;
 
+  /// The CRD rejects an import with a lower `maxRequestBytes`.
+  private static final int IMPORT_BYTES_MIN = 1536 << 10;
+
+  /// The operator rejects a memory limit below this multiple of `maxRequestBytes`.
+  private static final int MEMORY_PER_REQUEST_BYTE = 128;
+
   private static final long REQUEST_BYTES_MAX = 2 << 20;
   private static final int ENDPOINTS_MAX = 16;
   private static final String PLACEHOLDER = "http://ETCD-HOST:2379";
@@ -81,7 +87,13 @@ public record Migration(
         Math.max(1.5 * highest(cluster, Metric.SIZE_IN_USE), highest(cluster, Metric.QUOTA));
     long quotaGib = Math.max(1, (long) Math.ceil(quota / GIB));
     double keys = highest(cluster, Metric.KEYS);
-    double memoryMib = 6 * keys * (KEY_BYTES + 40) / MIB + 220;
+    Optional<Integer> requestBytes =
+        setting(cluster, "max-request-bytes")
+            .map(bytes -> Math.clamp(bytes, IMPORT_BYTES_MIN, 10 << 20));
+    double memoryMib =
+        Math.max(
+            6 * keys * (KEY_BYTES + 40) / MIB + 220,
+            requestBytes.orElse(0) / MIB * MEMORY_PER_REQUEST_BYTE);
     String memory = Math.max(768, 256 * (long) Math.ceil(memoryMib / 256)) + "Mi";
     double cores = rate(cluster, Metric.COMMITTED) / 1000 + rate(cluster, Metric.RANGES) / 5000;
     String cpu = Math.max(250, 250 * (long) Math.ceil(4 * cores)) + "m";
@@ -91,8 +103,7 @@ public record Migration(
 
     Map<String, Object> store = new LinkedHashMap<>();
     store.put("quota", quotaGib + "Gi");
-    setting(cluster, "max-request-bytes")
-        .ifPresent(bytes -> store.put("maxRequestBytes", Math.clamp(bytes, 64 << 10, 10 << 20)));
+    requestBytes.ifPresent(bytes -> store.put("maxRequestBytes", bytes));
     setting(cluster, "max-txn-ops")
         .ifPresent(operations -> store.put("maxTxnOps", Math.clamp(operations, 1, 65_536)));
     Map<String, Object> resources = new LinkedHashMap<>();

@@ -9,6 +9,8 @@ import io.coxswain.cli.etcd.evidence.Observations;
 import io.coxswain.operator.schema.StoreClusterReader;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MigrationTest {
   private final PlayedEtcd etcd = new PlayedEtcd();
@@ -60,6 +62,21 @@ class MigrationTest {
     assertThat(spec.at("/import/endpoints")).hasSize(2);
     assertThat(spec.at("/import/credentialsSecretName").asText()).isEqualTo("config-import");
     assertThat(spec.at("/tls/allowPlaintext").asBoolean()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "max-request-bytes, 0, maxRequestBytes, 1572864",
+    "max-request-bytes, 1048576, maxRequestBytes, 1572864",
+    "max-request-bytes, 2000000, maxRequestBytes, 2000000",
+    "max-request-bytes, 33554432, maxRequestBytes, 10485760",
+    "max-txn-ops, 0, maxTxnOps, 1",
+    "max-txn-ops, 1000000, maxTxnOps, 65536"
+  })
+  void limitsStayInTheRangeOfTheCrd(String flag, String value, String field, int expected) {
+    etcd.a.settings.put(flag, value);
+
+    assertThat(spec(migration()).path("store").path(field).asInt()).isEqualTo(expected);
   }
 
   @Test
