@@ -125,6 +125,33 @@ class DiagnoseFilesTest {
     assertThat(report.at("/problems/0/evidence").asText()).contains(evidence);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '^',
+      textBlock =
+          """
+          {"msg":"peer became active","local-member-id":"a1a1a1","remote-peer-id":"b2b2b2"}
+          {"msg":"prober detected unhealthy status","remote-peer-id":"b2b2b2"}
+          {"msg":"failed to send out heartbeat","heartbeat-interval":"100ms","exceeded-duration":"6.1ms"}
+          W | etcdserver: failed to send out heartbeat on time (exceeded the 100ms timeout for 6.1ms, to b2)
+          W | rafthttp: health check for peer b2b2b2 could not connect
+          I | raft: raft.node: a1a1a1 elected leader b2b2b2 at term 2
+          """)
+  void aCutLineInventsNoMemberAndNoDelay(String line) throws IOException {
+    String whole = start("a1a1a1", "a") + peer("peer became active", "b2b2b2") + line + "\n";
+    StringBuilder cut = new StringBuilder();
+    for (int end = 1; end < line.length(); end++) {
+      // A pager marks the cut.
+      cut.append(line, 0, end).append('\n').append(line, 0, end).append(">\n");
+    }
+
+    JsonNode report = report((whole + cut + peer("peer became active", "b2b2b2")).getBytes(UTF_8));
+
+    assertThat(report.path("members")).hasSize(1);
+    assertThat(report.path("healthy").asBoolean()).as(findings(report)).isTrue();
+    assertThat(report.path("notes").toString()).contains("these members: b2b2b2.");
+  }
+
   @Test
   void readsEveryEncoding() throws IOException {
     String text = SLOW_FSYNC.repeat(2).replace("\n", "\r\n");
@@ -226,6 +253,7 @@ class DiagnoseFilesTest {
                     + zap("alarm disarmed", "'alarm':'NOSPACE'")))
         .isEmpty();
     assertThat(findings(zap("request stats", "'request content':'key:slow fdatasync'"))).isEmpty();
+    assertThat(findings(unhealthy + "I | rafthttp: removed peer b2")).isEmpty();
     assertThat(findings(start("a1", "a").repeat(3))).isEqualTo("FlappingMember(a)");
   }
 

@@ -20,15 +20,19 @@ final class LogLine {
   private static final int EXPENSIVE_BYTES = 1_000_000;
 
   private static final String REQUEST = "request \"";
-  private static final String ID = "([0-9a-f]{1,16})\\b";
-  private static final String DURATION = "((?:\\d[\\d.]{0,20}+(?:h|ms|m|s|[µμu]s|ns)){1,3}+)";
+
+  /// An ID and a duration need their ends: a cut ID is another ID, and a cut `5ms` is `5m`.
+  private static final String ID = "([0-9a-f]{1,16})[\" ]";
+
+  private static final String DURATION = "((?:\\d[\\d.]{0,20}+(?:h|ms|m|s|[µμu]s|ns)){1,3}+)(?<=s)";
   private static final Pattern TIME =
       Pattern.compile("(\\d{4})[-/](\\d\\d)[-/](\\d\\d)[T ](\\d\\d:\\d\\d:\\d\\d)");
   private static final Pattern SYSLOG_TIME =
       Pattern.compile("^([A-Z][a-z]{2} +\\d+ \\d\\d:\\d\\d:\\d\\d)");
   private static final Pattern PEER =
-      Pattern.compile(
-          "(?:(?:\"remote-peer-id|\"peer-id|removed-remote-peer-id)\": ?\"|peer )" + ID);
+      Pattern.compile("(?:(?:\"remote-peer-id|\"peer-id)\": ?\"|peer )" + ID);
+  private static final Pattern REMOVED_PEER =
+      Pattern.compile("(?:remote-peer-id\": ?\"|removed peer )([0-9a-f]{1,16})\\b");
   private static final Pattern OWN_ID =
       Pattern.compile("(?:\"local-member-id\": ?\"|raft\\.node: |starting member )" + ID);
   private static final Pattern OWN_NAME =
@@ -167,8 +171,8 @@ final class LogLine {
       // With zap, etcd 3.4 swaps the two fields. The difference is always above a second.
       case CLOCK_DRIFT ->
           event(kind, peer(), seconds(DRIFT) > 1 ? seconds(DRIFT) : seconds(ROUND_TRIP));
-      case PEER_ACTIVE, PEER_INACTIVE, STREAM_LOST, PROBE_FAILED, PEER_REMOVED ->
-          event(kind, peer(), 0);
+      case PEER_ACTIVE, PEER_INACTIVE, STREAM_LOST, PROBE_FAILED -> event(kind, peer(), 0);
+      case PEER_REMOVED -> event(kind, find(REMOVED_PEER).orElse(""), 0);
       case NO_SPACE -> event(text.contains("CORRUPT") ? Kind.CORRUPT : kind, "", 0);
       default -> event(kind, "", 0);
     };
