@@ -295,6 +295,27 @@ class DiagnoseFilesTest {
   }
 
   @Test
+  void filesWhosePathsEndAlikeAreDifferentMembers() throws IOException {
+    String withoutId = "etcd_server_id.*\n";
+    for (List<String> texts :
+        List.of(
+            List.of(zap("storing new hash", "'hash':1"), SLOW_FSYNC.repeat(3)),
+            List.of(
+                metrics("a1", 1, 100, 0).replaceAll(withoutId, ""),
+                metrics("b2", 2, 100, 50).replaceAll(withoutId, "")))) {
+      List<String> arguments = new ArrayList<>(List.of("--logs"));
+      for (String pod : List.of("a", "b", "c")) {
+        String path = "var/log/pods/kube-system_etcd-" + pod + "/etcd";
+        Files.createDirectories(directory.resolve(path));
+        arguments.add(save(path + "/0.log", texts.get(pod.equals("b") ? 1 : 0)));
+      }
+
+      assertThat(run(new byte[0], arguments.toArray(String[]::new)).out())
+          .contains("SlowDisk (kube-system_etcd-b/etcd/0.log)", "Keep your flags");
+    }
+  }
+
+  @Test
   void anAlarmOfSeveralMembersIsInOneReading() throws IOException {
     String alarm = "etcd_debugging_server_alarms{alarm_type=\"NOSPACE\",server_id=\"%s\"} %d\n";
 

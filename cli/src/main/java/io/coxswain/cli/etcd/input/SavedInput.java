@@ -34,18 +34,21 @@ public final class SavedInput {
           .thenComparingDouble(one -> one.value(Metric.CPU_SECONDS))
           .thenComparingLong(one -> one.histogram(Metric.WAL_FSYNC).count());
 
+  private final List<String> files;
   private final List<Member> logged = new ArrayList<>();
   private final Map<String, List<Scrape>> readings = new LinkedHashMap<>();
   private final Map<String, String> names = new LinkedHashMap<>();
   private final List<String> notes = new ArrayList<>();
   private long lines;
 
-  private SavedInput() {}
+  private SavedInput(List<String> files) {
+    this.files = files.stream().distinct().toList();
+  }
 
   /// @param files paths, or `-` for `stdin`
   public static Observations read(List<String> files, InputStream stdin) {
-    SavedInput input = new SavedInput();
-    for (String file : files.stream().distinct().toList()) {
+    SavedInput input = new SavedInput(files);
+    for (String file : input.files) {
       try {
         if (file.equals("-")) {
           input.parse("stdin", stdin);
@@ -114,11 +117,15 @@ public final class SavedInput {
   }
 
   /// The end of a long path, which tells files apart.
-  private static String shortName(String source) {
+  private String shortName(String source) {
     Path path = Path.of(source);
-    return source.length() <= 30
-        ? source
-        : path.subpath(Math.max(0, path.getNameCount() - 2), path.getNameCount()).toString();
+    for (int start = path.getNameCount() - 2; source.length() > 30 && start > 0; start--) {
+      Path end = path.subpath(start, path.getNameCount());
+      if (files.stream().filter(file -> Path.of(file).endsWith(end)).count() == 1) {
+        return end.toString();
+      }
+    }
+    return source;
   }
 
   private void add(String source, MetricsParser.Reading reading) {
