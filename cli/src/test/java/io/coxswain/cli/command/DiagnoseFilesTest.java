@@ -315,6 +315,16 @@ class DiagnoseFilesTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"0.log, 1.log", "1.log, 0.log"})
+  void theLatestStartHasTheCurrentFlags(String first, String second) throws IOException {
+    save("0.log", start("a1", "a"));
+    save("1.log", start("a1", "a").replace("T12", "T13").replace("2.5s", "5s"));
+
+    assertThat(run(new byte[0], "--logs", directory + "/" + first, directory + "/" + second).out())
+        .contains("Keep your flags: --heartbeat-interval=500 --election-timeout=5000");
+  }
+
   @Test
   void anAlarmOfSeveralMembersIsInOneReading() throws IOException {
     String alarm = "etcd_debugging_server_alarms{alarm_type=\"NOSPACE\",server_id=\"%s\"} %d\n";

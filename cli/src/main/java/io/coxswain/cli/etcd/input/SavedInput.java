@@ -14,6 +14,7 @@ import java.io.InputStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -151,8 +152,17 @@ public final class SavedInput {
             .map(LogEvent::subject));
   }
 
+  private static LocalDateTime lastStart(Member member) {
+    return member.logged(LogEvent.Kind.STARTED).reversed().stream()
+        .flatMap(event -> event.dateTime().stream())
+        .findFirst()
+        .orElse(LocalDateTime.MIN);
+  }
+
   private Observations observations() {
     List<Member> members = new ArrayList<>(logged);
+    // Of a member's several logs, the first supplies its flags.
+    members.sort(Comparator.comparing(SavedInput::lastStart).reversed());
     readings.forEach((key, scrapes) -> {
       // A cut reading would look like a restart beside a whole one.
       List<Scrape> whole = scrapes.stream().filter(one -> one.has(Metric.START_TIME)).toList();
