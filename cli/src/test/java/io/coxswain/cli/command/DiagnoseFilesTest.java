@@ -326,6 +326,20 @@ class DiagnoseFilesTest {
   }
 
   @Test
+  void overlappingLogsCountEachLineOnce() throws IOException {
+    String earlier =
+        start("a1", "a")
+            + SLOW_FSYNC.repeat(2)
+            + zap("received signal; shutting down", "'signal':'terminated'").replace("T12", "T13")
+            + start("a1", "a").replace("T12", "T14");
+    String later = earlier + SLOW_FSYNC.replace("T12", "T15");
+
+    assertThat(run(new byte[0], "--logs", save("1.log", earlier), save("2.log", later)).out())
+        .contains("3 slow WAL fsyncs")
+        .doesNotContain("FlappingMember");
+  }
+
+  @Test
   void anAlarmOfSeveralMembersIsInOneReading() throws IOException {
     String alarm = "etcd_debugging_server_alarms{alarm_type=\"NOSPACE\",server_id=\"%s\"} %d\n";
 

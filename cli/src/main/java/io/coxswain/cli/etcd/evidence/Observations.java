@@ -1,6 +1,9 @@
 package io.coxswain.cli.etcd.evidence;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import io.coxswain.api.text.SafeText;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -78,7 +81,19 @@ public record Observations(
         first.clientUrls().isEmpty() ? second.clientUrls() : first.clientUrls(),
         settings,
         first.hasMetrics() || !second.hasMetrics() ? first.sample() : second.sample(),
-        LogEvent.inOrder(Stream.concat(first.log().stream(), second.log().stream()).toList()));
+        union(first.log(), second.log()));
+  }
+
+  /// Two logs of a member may overlap. An event that both have at the same time counts once.
+  private static List<LogEvent> union(List<LogEvent> first, List<LogEvent> second) {
+    Multiset<LogEvent> known = HashMultiset.create(first);
+    List<LogEvent> all = new ArrayList<>(first);
+    for (LogEvent event : second) {
+      if (event.time().isEmpty() || !known.remove(event)) {
+        all.add(event);
+      }
+    }
+    return LogEvent.inOrder(all);
   }
 
   /// The alarms that etcd's status or any member's latest metrics report.
