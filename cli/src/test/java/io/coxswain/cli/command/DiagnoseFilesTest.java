@@ -339,6 +339,16 @@ class DiagnoseFilesTest {
         .doesNotContain("FlappingMember");
   }
 
+  @ParameterizedTest
+  @CsvSource({"1699999999", "1700000001"})
+  void aStartTimeThatMovesByASecondIsNoRestart(String start) throws IOException {
+    String before = metrics("a1", 10, 1000, 117);
+    String after = metrics("a1", 11, 1500, 117).replace("1.7e+09", start);
+
+    assertThat(findings(before + after)).isEmpty();
+    assertThat(findings(after + before)).isEmpty();
+  }
+
   @Test
   void anAlarmOfSeveralMembersIsInOneReading() throws IOException {
     String alarm = "etcd_debugging_server_alarms{alarm_type=\"NOSPACE\",server_id=\"%s\"} %d\n";

@@ -12,6 +12,9 @@ import java.util.TreeMap;
 public record Scrape(double at, Map<Series, Double> values) {
   public static final Scrape EMPTY = new Scrape(0, Map.of());
 
+  /// The seconds by which a process's start time can differ between readings.
+  public static final double START_JITTER = 1.5;
+
   /// The kinds of lines that a metric has.
   public enum Part {
     VALUE,
@@ -74,7 +77,7 @@ public record Scrape(double at, Map<Series, Double> values) {
         List.of(Metric.CPU_SECONDS, Metric.LEADER_CHANGES).stream()
             .anyMatch(counter -> has(counter) && value(counter) < earlier.value(counter));
     double laterStart = value(Metric.START_TIME) - earlier.value(Metric.START_TIME);
-    return countedBack || (earlier.has(Metric.START_TIME) && laterStart > 1.5);
+    return countedBack || (earlier.has(Metric.START_TIME) && laterStart > START_JITTER);
   }
 
   /// The increase of the counters and histograms after an earlier reading.

@@ -20,6 +20,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Reads saved metrics and logs. The content decides which of the two a file is.
@@ -28,12 +30,6 @@ public final class SavedInput {
   private static final int FOREIGN_LINES_MAX = 200_000;
 
   private static final int MEMBERS_MAX = 100;
-
-  /// The order in which one member's readings were taken.
-  private static final Comparator<Scrape> BY_TIME =
-      Comparator.comparingDouble((Scrape one) -> one.value(Metric.START_TIME))
-          .thenComparingDouble(one -> one.value(Metric.CPU_SECONDS))
-          .thenComparingLong(one -> one.histogram(Metric.WAL_FSYNC).count());
 
   private final List<String> files;
   private final List<Member> logged = new ArrayList<>();
@@ -159,6 +155,21 @@ public final class SavedInput {
         .orElse(LocalDateTime.MIN);
   }
 
+  /// One member's readings in the order in which they were taken.
+  private static List<Scrape> inOrder(List<Scrape> scrapes) {
+    NavigableSet<Double> starts = new TreeSet<>();
+    scrapes.forEach(one -> starts.add(one.value(Metric.START_TIME)));
+    Comparator<Scrape> byProcess =
+        Comparator.comparingDouble(
+            one -> starts.tailSet(one.value(Metric.START_TIME) - Scrape.START_JITTER).first());
+    return scrapes.stream()
+        .sorted(
+            byProcess
+                .thenComparingDouble(one -> one.value(Metric.CPU_SECONDS))
+                .thenComparingLong(one -> one.histogram(Metric.WAL_FSYNC).count()))
+        .toList();
+  }
+
   private Observations observations() {
     List<Member> members = new ArrayList<>(logged);
     // Of a member's several logs, the first supplies its flags.
@@ -166,8 +177,7 @@ public final class SavedInput {
     readings.forEach((key, scrapes) -> {
       // A cut reading would look like a restart beside a whole one.
       List<Scrape> whole = scrapes.stream().filter(one -> one.has(Metric.START_TIME)).toList();
-      Sample sample =
-          Sample.ofScrapes((whole.isEmpty() ? scrapes : whole).stream().sorted(BY_TIME).toList());
+      Sample sample = Sample.ofScrapes(inOrder(whole.isEmpty() ? scrapes : whole));
       members.add(
           new Member(
               sample.last().info(Metric.ID).orElse(""),
