@@ -350,6 +350,16 @@ class DiagnoseFilesTest {
   }
 
   @Test
+  void aLogWithoutAnIdIsNoFurtherVoter() throws IOException {
+    String readings =
+        metrics("a1", 1, 100, 0) + metrics("b2", 1, 100, 50) + metrics("c3", 1, 100, 0);
+    String log = save("b.log", SLOW_FSYNC.repeat(3));
+
+    assertThat(run(readings.getBytes(UTF_8), "--metrics", "-", "--logs", log).out())
+        .contains("Keep your flags");
+  }
+
+  @Test
   void anAlarmOfSeveralMembersIsInOneReading() throws IOException {
     String alarm = "etcd_debugging_server_alarms{alarm_type=\"NOSPACE\",server_id=\"%s\"} %d\n";
 

@@ -11,20 +11,22 @@ import java.util.List;
 /// measurements cannot show why someone raised it.
 record Adviser(Timeouts current, boolean assumed) {
   Advice advise(Observations cluster, List<Finding> findings, double roundTrip) {
-    List<Member> voters = cluster.members().stream().filter(member -> !member.learner()).toList();
+    List<Member> voters = cluster.voters();
     if (cluster.listed() && voters.size() == 1) {
       return advice(current, "a cluster with one voter holds no elections");
     }
+    List<Member> all = cluster.currentMembers().stream().filter(one -> !one.learner()).toList();
+    // A file without an ID may show a voter's disk again, so such files need their own majority.
+    List<Member> unmatched = all.stream().filter(one -> !voters.contains(one)).toList();
     double fsync =
-        TimeoutRule.quorumFsync(
-            voters.stream()
-                .filter(member -> member.hasMetrics() || member.sample().failure().isEmpty())
-                .map(member ->
-                    hasSlowDisk(member, findings) ? DiskRule.recurringSeconds(member) : 0.0)
-                .toList());
+        Math.max(
+            TimeoutRule.quorumFsync(recurringFsyncs(voters, findings)),
+            TimeoutRule.longest(
+                recurringFsyncs(unmatched, findings),
+                (Math.max(voters.size(), unmatched.size()) + 1) / 2));
     boolean tooTight = findings.stream().anyMatch(one -> one.cause() == Cause.TIMING_TOO_TIGHT);
     if (TimeoutRule.covers(current, roundTrip, fsync) && !tooTight) {
-      return advice(current, whyKeep(voters, findings));
+      return advice(current, whyKeep(all, findings));
     }
     Timeouts needed = TimeoutRule.timeoutsFor(roundTrip, fsync);
     Timeouts raised =
@@ -43,6 +45,13 @@ record Adviser(Timeouts current, boolean assumed) {
             : "etcd needs a heartbeat interval of one round trip and an election timeout of ten,"
                 + " and a round trip takes "
                 + Words.duration(roundTrip));
+  }
+
+  private static List<Double> recurringFsyncs(List<Member> members, List<Finding> findings) {
+    return members.stream()
+        .filter(member -> member.hasMetrics() || member.sample().failure().isEmpty())
+        .map(member -> hasSlowDisk(member, findings) ? DiskRule.recurringSeconds(member) : 0.0)
+        .toList();
   }
 
   private static boolean hasSlowDisk(Member member, List<Finding> findings) {

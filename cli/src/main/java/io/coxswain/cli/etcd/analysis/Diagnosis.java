@@ -43,7 +43,7 @@ public final class Diagnosis {
   public static EtcdReport of(String name, String at, Observations cluster, TimeoutFlags given) {
     // The member with the shortest timeout starts the elections.
     Timeouts timeouts =
-        cluster.members().stream()
+        cluster.currentMembers().stream()
             .flatMap(member -> member.timeouts().stream())
             .min(Comparator.comparingLong(Timeouts::electionMillis))
             .map(given::applyTo)
@@ -51,7 +51,7 @@ public final class Diagnosis {
             .orElseGet(() -> given.applyTo(Timeouts.DEFAULT));
     boolean assumed =
         given.electionMillis() == null
-            && !cluster.members().stream().allMatch(Diagnosis::showsElectionTimeout);
+            && !cluster.currentMembers().stream().allMatch(Diagnosis::showsElectionTimeout);
 
     List<Link> links = Link.allOf(cluster);
     DistanceRule distance = new DistanceRule(cluster, links);
@@ -131,7 +131,7 @@ public final class Diagnosis {
     }
     checkElections();
     List<Member> known =
-        cluster.members().stream().filter(Diagnosis::showsElectionTimeout).toList();
+        cluster.currentMembers().stream().filter(Diagnosis::showsElectionTimeout).toList();
     if (known.stream().map(Member::timeouts).distinct().count() > 1) {
       String each =
           known.stream()

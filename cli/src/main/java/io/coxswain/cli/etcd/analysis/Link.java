@@ -50,7 +50,7 @@ record Link(String from, String to, boolean down, long outages, double roundTrip
     Scrape last = member.sample().last();
     Stream<String> peers;
     if (cluster.listed()) {
-      peers = cluster.members().stream().map(Member::id);
+      peers = cluster.currentMembers().stream().map(Member::id);
     } else if (last.has(Metric.KNOWN_PEERS)) {
       peers =
           last.labels(Metric.KNOWN_PEERS).stream()

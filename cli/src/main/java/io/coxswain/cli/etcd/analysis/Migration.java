@@ -38,7 +38,7 @@ public record Migration(
 
   public static Migration of(String name, Observations cluster, EtcdReport report) {
     List<String> endpoints =
-        voters(cluster).stream()
+        cluster.voters().stream()
             .flatMap(member ->
                 member.clientUrls().stream()
                     .filter(url -> URL.matcher(url).matches())
@@ -110,7 +110,7 @@ public record Migration(
     resources.put("requests", new TreeMap<>(Map.of("cpu", cpu, "memory", memory)));
     resources.put("limits", Map.of("memory", memory));
     Map<String, Object> spec = new LinkedHashMap<>();
-    spec.put("replicas", cluster.listed() ? Math.min(9, voters(cluster).size() | 1) : 3);
+    spec.put("replicas", cluster.listed() ? Math.min(9, cluster.voters().size() | 1) : 3);
     spec.put("storage", Map.of("size", (long) Math.ceil(2.5 * quotaGib) + "Gi"));
     spec.put("store", store);
     spec.put("pod", Map.of("resources", resources));
@@ -120,7 +120,7 @@ public record Migration(
   private static List<String> blockers(
       Observations cluster, EtcdReport report, List<String> endpoints) {
     List<String> blockers = new ArrayList<>();
-    cluster.members().stream()
+    cluster.currentMembers().stream()
         .flatMap(member -> member.version().stream())
         .filter(version -> !version.matches("3\\.[567]\\..*"))
         .distinct()
@@ -148,7 +148,7 @@ public record Migration(
           "etcd accepts requests above 2 MiB, which would stop the import. Check that clients send"
               + " none.");
     }
-    if (cluster.members().stream()
+    if (cluster.currentMembers().stream()
         .anyMatch(member -> "true".equals(member.settings().get("enable-v2")))) {
       blockers.add(
           "etcd serves the v2 API, whose keys are not imported. Move those clients to v3 first.");
@@ -168,12 +168,8 @@ public record Migration(
     return LOCAL_URL.matcher(url).matches();
   }
 
-  private static List<Member> voters(Observations cluster) {
-    return cluster.members().stream().filter(member -> !member.learner()).toList();
-  }
-
   private static double highest(Observations cluster, Metric gauge) {
-    return cluster.members().stream()
+    return cluster.currentMembers().stream()
         .mapToDouble(member -> member.sample().last().value(gauge))
         .max()
         .orElse(0);
@@ -181,7 +177,7 @@ public record Migration(
 
   /// The highest increase per second on any member.
   private static double rate(Observations cluster, Metric counter) {
-    return cluster.members().stream()
+    return cluster.currentMembers().stream()
         .map(Member::sample)
         .filter(sample -> sample.seconds() > 0 && sample.restarts() == 0)
         .mapToDouble(sample -> sample.increase().value(counter) / sample.seconds())
@@ -190,7 +186,7 @@ public record Migration(
   }
 
   private static Optional<Long> setting(Observations cluster, String flag) {
-    return cluster.members().stream()
+    return cluster.currentMembers().stream()
         .flatMap(member -> member.number(flag).stream())
         .max(Long::compare);
   }

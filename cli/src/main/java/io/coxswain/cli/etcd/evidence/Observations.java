@@ -96,6 +96,21 @@ public record Observations(
     return LogEvent.inOrder(all);
   }
 
+  /// Leaves out the files of members that were removed from the member list.
+  public List<Member> currentMembers() {
+    return members.stream().filter(one -> !listed || one.isListed() || one.id().isEmpty()).toList();
+  }
+
+  /// Each voter once. Beside metrics, a log without an ID is probably that of one of their members.
+  public List<Member> voters() {
+    boolean onlyLogs = members.stream().noneMatch(Member::hasMetrics);
+    return members.stream()
+        .filter(one -> !one.learner())
+        .filter(
+            one -> listed ? one.isListed() : onlyLogs || one.hasMetrics() || !one.id().isEmpty())
+        .toList();
+  }
+
   /// The alarms that etcd's status or any member's latest metrics report.
   public List<String> activeAlarms() {
     return Stream.of("NOSPACE", "CORRUPT")

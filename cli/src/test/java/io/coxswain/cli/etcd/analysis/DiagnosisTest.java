@@ -3,8 +3,12 @@ package io.coxswain.cli.etcd.analysis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.cli.etcd.analysis.PlayedEtcd.Stall;
+import io.coxswain.cli.etcd.evidence.LogEvent;
+import io.coxswain.cli.etcd.evidence.LogEvent.Kind;
 import io.coxswain.cli.etcd.evidence.Member;
 import io.coxswain.cli.etcd.evidence.Metric;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -380,8 +384,34 @@ class DiagnosisTest {
             }));
   }
 
+  static Stream<Arguments> logs() {
+    List<LogEvent> slow = Collections.nCopies(3, new LogEvent(Kind.SLOW_FSYNC, "", "", 1.5));
+    return Stream.of(
+        row(
+            "the log of a removed member",
+            "",
+            KEEP,
+            etcd -> {
+              etcd.all(one -> one.settings.put(Member.ELECTION, "5000"));
+              etcd.log("d", Map.of(Member.ELECTION, "1000"), List.of());
+            }),
+        row(
+            "one slow disk and its log without an ID",
+            "SlowDisk(0.log) SlowDisk(b)",
+            KEEP,
+            etcd -> {
+              etcd.b.fsync = 1.5;
+              etcd.log("", Map.of(), slow);
+            }),
+        row(
+            "two slow disks in logs without an ID",
+            "SlowDisk(0.log) SlowDisk(1.log)",
+            "100/3200",
+            etcd -> Stream.of(slow, slow).forEach(log -> etcd.log("", Map.of(), log))));
+  }
+
   @ParameterizedTest
-  @MethodSource({"healthy", "disks", "hosts", "distances", "links", "flaps", "others"})
+  @MethodSource({"healthy", "disks", "hosts", "distances", "links", "flaps", "others", "logs"})
   void namesTheCauseAndNothingElse(String findings, String advice, Consumer<PlayedEtcd> fault) {
     PlayedEtcd etcd = new PlayedEtcd();
     fault.accept(etcd);

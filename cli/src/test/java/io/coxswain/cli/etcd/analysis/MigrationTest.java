@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.coxswain.cli.etcd.evidence.Member;
 import io.coxswain.cli.etcd.evidence.Metric;
 import io.coxswain.cli.etcd.evidence.Observations;
 import io.coxswain.operator.schema.StoreClusterReader;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +79,17 @@ class MigrationTest {
     etcd.a.settings.put(flag, value);
 
     assertThat(spec(migration()).path("store").path(field).asInt()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', 3.7.3", "a, 3.7.3", "removed, 3.4.23"})
+  void aLogAddsNoReplica(String id, String version) {
+    etcd.log(id, Map.of(Member.VERSION, version), List.of());
+
+    Migration migration = migration();
+
+    assertThat(spec(migration).at("/replicas").asInt()).isEqualTo(3);
+    assertThat(migration.blockers()).isEmpty();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.coxswain.cli.etcd.analysis;
 
+import io.coxswain.cli.etcd.evidence.LogEvent;
 import io.coxswain.cli.etcd.evidence.Member;
 import io.coxswain.cli.etcd.evidence.Metric;
 import io.coxswain.cli.etcd.evidence.Observations;
@@ -24,6 +25,7 @@ final class PlayedEtcd {
   final Played c = new Played("c");
   final List<Played> members = new ArrayList<>(List.of(a, b, c));
   final List<String> alarms = new ArrayList<>();
+  private final List<Member> files = new ArrayList<>();
   private final List<IntConsumer> changes = new ArrayList<>();
 
   /// What the process does in the first 0.8 s of every third second.
@@ -184,6 +186,12 @@ final class PlayedEtcd {
     other.roundTrips.put(one.name, roundTrip);
   }
 
+  /// Adds a log file, which has no member ID if `id` is empty.
+  void log(String id, Map<String, String> settings, List<LogEvent> events) {
+    files.add(
+        new Member(id, files.size() + ".log", false, List.of(), settings, Sample.NONE, events));
+  }
+
   Observations observe() {
     for (int second = 0; second < 60; second++) {
       for (IntConsumer change : changes) {
@@ -194,7 +202,8 @@ final class PlayedEtcd {
       }
     }
     return new Observations(
-        members.stream().map(Played::member).toList(), true, alarms, false, List.of());
+            members.stream().map(Played::member).toList(), true, alarms, false, List.of())
+        .plus(Observations.of(files, List.of()));
   }
 
   static EtcdReport diagnose(Observations cluster) {
