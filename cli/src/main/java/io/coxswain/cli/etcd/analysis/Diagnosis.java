@@ -145,6 +145,7 @@ public final class Diagnosis {
     boolean tight = timeouts.electionMillis() < Timeouts.DEFAULT.electionMillis();
     boolean explained =
         findings.stream().anyMatch(one -> one.harmful() || one.cause() == Cause.MEMBER_RESTARTED);
+    Optional<Finding> worst = Optional.empty();
     for (Member member : cluster.members()) {
       boolean sampled = member.sample().scrapes().size() > 1;
       double measured = member.sample().increase().value(Metric.LEADER_CHANGES);
@@ -159,7 +160,7 @@ public final class Diagnosis {
                     member.name(),
                     Words.count(often ? measured : logged, "leader change"),
                     often ? Words.period(member) : "in its log");
-        findings.add(
+        Finding found =
             tight
                 ? Cause.TIMING_TOO_TIGHT.of(
                     "",
@@ -169,10 +170,11 @@ public final class Diagnosis {
                 : Cause.FREQUENT_ELECTIONS.of(
                     "",
                     often && sampled,
-                    seen + ". Leader transfers, short pauses, jitter and packet loss look alike"));
-        return;
+                    seen + ". Leader transfers, short pauses, jitter and packet loss look alike");
+        worst = Finding.worseOf(worst, Optional.of(found));
       }
     }
+    worst.ifPresent(findings::add);
   }
 
   /// Null without metrics. A member that is between two leaders at the last reading does not count

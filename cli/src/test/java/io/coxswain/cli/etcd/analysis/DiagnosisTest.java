@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -387,6 +388,19 @@ class DiagnosisTest {
   static Stream<Arguments> logs() {
     List<LogEvent> slow = Collections.nCopies(3, new LogEvent(Kind.SLOW_FSYNC, "", "", 1.5));
     return Stream.of(
+        row(
+            "elections in a log and during the sample",
+            "FrequentElections()",
+            KEEP,
+            etcd -> {
+              elect(etcd);
+              etcd.log(
+                  "",
+                  Map.of(),
+                  IntStream.range(0, 10)
+                      .mapToObj(term -> new LogEvent(Kind.ELECTED, "", Integer.toString(term), 0))
+                      .toList());
+            }),
         row(
             "the log of a removed member",
             "",
