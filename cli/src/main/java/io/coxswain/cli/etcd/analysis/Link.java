@@ -35,7 +35,7 @@ record Link(String from, String to, boolean down, long outages, double roundTrip
 
   static List<Link> allOf(Observations cluster) {
     List<Link> links = new ArrayList<>();
-    for (Member member : cluster.members()) {
+    for (Member member : cluster.currentMembers()) {
       // The last metrics of a member that stopped responding are out of date.
       if (member.hasMetrics() && member.sample().failure().isEmpty()) {
         peers(member, cluster).forEach(peer -> links.add(measured(member, peer, cluster)));

@@ -407,7 +407,12 @@ class DiagnosisTest {
             KEEP,
             etcd -> {
               etcd.all(one -> one.settings.put(Member.ELECTION, "5000"));
-              etcd.log("d", Map.of(Member.ELECTION, "1000"), List.of());
+              etcd.log(
+                  "d",
+                  Map.of(Member.ELECTION, "1000"),
+                  Stream.of("a", "b")
+                      .map(peer -> new LogEvent(Kind.PEER_INACTIVE, "", peer, 0))
+                      .toList());
             }),
         row(
             "one slow disk and its log without an ID",
