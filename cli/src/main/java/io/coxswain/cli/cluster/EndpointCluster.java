@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A cluster given by the endpoints of some members. The other members are reached at their
 /// advertised client URLs.
@@ -81,6 +82,27 @@ public final class EndpointCluster implements Cluster {
                     "'%s' is not a valid endpoint. Use a comma-separated list of addresses such as"
                         + " 10.0.0.1:2379 or https://host:2379.",
                     endpoint)));
+  }
+
+  /// Splits a comma-separated list of URLs. It drops each `USER:PASSWORD@`, which no request sends,
+  /// so that no output has it.
+  public static List<String> splitUrls(String list) {
+    List<String> urls =
+        Stream.of(list.split(",", -1)).map(url -> withoutUserInfo(url.strip())).toList();
+    // A comma or a slash in a password leaves a part of it behind, which the error must not quote.
+    if (list.contains("@")
+        && urls.stream()
+            .anyMatch(url ->
+                url.contains("@")
+                    || parseUrl(url.contains("://") ? url : "http://" + url).isEmpty())) {
+      throw new UserError(
+          "a URL with USER:PASSWORD@ is not valid. Omit that part, and log in with --user.");
+    }
+    return urls;
+  }
+
+  public static String withoutUserInfo(String url) {
+    return url.replaceFirst("^(\\w+://)?[^/]*@", "$1");
   }
 
   /// Returns empty unless the text is an http or https URL with a host.

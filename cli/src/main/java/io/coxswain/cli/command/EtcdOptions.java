@@ -6,6 +6,7 @@ import io.coxswain.cli.cluster.UserError;
 import io.coxswain.cli.etcd.evidence.TimeoutFlags;
 import io.coxswain.cli.etcd.evidence.Timeouts;
 import io.coxswain.cli.etcd.input.GoDuration;
+import java.io.File;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -127,9 +128,9 @@ final class EtcdOptions {
   List<URI> metricsUrls() {
     return metrics.stream()
         .filter(EtcdOptions::isUrl)
-        .flatMap(urls -> Stream.of(urls.split(",", -1)))
+        .flatMap(urls -> EndpointCluster.splitUrls(urls).stream())
         .map(url ->
-            EndpointCluster.parseUrl(url.strip())
+            EndpointCluster.parseUrl(url)
                 .orElseThrow(() ->
                     new UserError(
                         "'%s' is not a valid metrics URL, such as http://10.0.0.1:2381/metrics.",
@@ -137,7 +138,8 @@ final class EtcdOptions {
         .toList();
   }
 
+  /// An address with a password counts also without a scheme, because errors quote a file's name.
   private static boolean isUrl(String source) {
-    return source.contains("://");
+    return source.contains("://") || (source.matches("[^/]*:.*@.*") && !new File(source).exists());
   }
 }

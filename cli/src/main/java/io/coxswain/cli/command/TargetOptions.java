@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -116,7 +115,7 @@ final class TargetOptions {
 
   EndpointCluster openEndpoints(String urls) {
     return new EndpointCluster(
-        List.of(urls.split(",", -1)),
+        EndpointCluster.splitUrls(urls),
         credentials(environment),
         !isSet(insecureTransport, "INSECURE_TRANSPORT", true),
         verifiesServer());

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /// Redacts the parts of Kubernetes objects that can contain keys or secrets: environment variables,
 /// annotations, the prefixes of limits, and user permissions.
-final class Redaction {
+public final class Redaction {
   private static final String MARK = "(redacted)";
 
   private static final Pattern URL_LOGIN = Pattern.compile("(?<=://)[^\\s/\"]+@");
@@ -16,7 +16,7 @@ final class Redaction {
   private Redaction() {}
 
   /// Removes `USER:PASSWORD@` from every URL in a text.
-  static String redactUrlCredentials(String text) {
+  public static String redactUrlCredentials(String text) {
     return URL_LOGIN.matcher(text).replaceAll(MARK + "@");
   }
 

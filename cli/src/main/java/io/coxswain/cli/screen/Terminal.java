@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.coxswain.api.text.SafeText;
 import io.coxswain.cli.cluster.UserError;
+import io.coxswain.cli.report.Redaction;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.BufferedReader;
 import java.io.Console;
@@ -96,7 +97,7 @@ public record Terminal(
 
   /// Reports why a command failed.
   public void printError(String message) {
-    err.println("error: " + sanitize(message));
+    err.println("error: " + sanitize(Redaction.redactUrlCredentials(message)));
   }
 
   private static String sanitize(String message) {

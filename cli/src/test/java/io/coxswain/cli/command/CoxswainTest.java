@@ -103,6 +103,28 @@ class CoxswainTest {
         .doesNotContain("Exception", "\tat ");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          diagnose --metrics http://root:hush@$CLOSED/metrics
+          diagnose --metrics http://root:hush@hush@$CLOSED
+          diagnose --metrics http://root:hush/hush@$CLOSED
+          diagnose --metrics root:hush@$CLOSED
+          diagnose --logs http://root:hush@$CLOSED
+          diagnose http://root:hush@$CLOSED --seconds 1
+          diagnose --endpoints http://root:hush@$CLOSED --seconds 1
+          status --endpoints $CLOSED,root:hush@$CLOSED
+          status --endpoints http://root:hush,hush@$CLOSED
+          status --endpoints ftp://root:hush@$CLOSED
+          status --endpoint=http://root:hush@$CLOSED
+          """)
+  void noErrorHasThePasswordOfAUrl(String line) {
+    assertThat(program().execute(line.replace("$CLOSED", CLOSED).split(" ", -1))).isEqualTo(1);
+    assertThat(printed.toString()).startsWith("error: ").doesNotContain("hush");
+  }
+
   @Test
   void anActThatLosesSomethingNeedsTheWordOrTheFlag() throws IOException {
     Consent consent = new Consent();

@@ -182,6 +182,21 @@ class DiagnoseEtcdIT {
   }
 
   @Test
+  void printsNoPasswordOfAUrl() throws Exception {
+    try (SingleMember etcd = RealEtcd.start(directory)) {
+      String url = etcd.clientUrl().replace("://", "://root:hush@");
+      Cli cli = withVariables(Map.of("ETCDCTL_ENDPOINTS", url));
+
+      for (String flag : List.of("--metrics=" + url, "--endpoints=" + url, "--output=json")) {
+        Cli.Result result = cli.run("diagnose", "--seconds=1", "--store-cluster=config", flag);
+        assertThat(result.out() + result.err())
+            .contains("etcd at " + etcd.clientUrl())
+            .doesNotContain("hush");
+      }
+    }
+  }
+
+  @Test
   void logsInIfEtcdDemandsIt() throws Exception {
     try (SingleMember etcd = RealEtcd.start(directory, "--bcrypt-cost=4")) {
       String url = etcd.clientUrl();

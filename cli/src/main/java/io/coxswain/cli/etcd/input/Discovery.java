@@ -138,7 +138,7 @@ public final class Discovery {
                     .min(Comparator.comparing(one -> idAt(one).isPresent())));
     List<String> clientUrls =
         Stream.concat(
-                member.getClientURLsList().stream(),
+                member.getClientURLsList().stream().map(EndpointCluster::withoutUserInfo),
                 urlOf(id).filter(candidates(member)::contains).map(URI::toString).stream())
             .toList();
     return new Target(
