@@ -13,8 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -44,12 +46,7 @@ final class TargetOptions {
       description = "Path of the kubeconfig file.")
   @Nullable Path kubeconfig;
 
-  @Option(
-      names = "--endpoints",
-      scope = INHERIT,
-      paramLabel = "URLS",
-      description = "Comma-separated client URLs of members outside Kubernetes.")
-  @Nullable String endpoints;
+  @Nullable List<String> endpoints;
 
   @Option(
       names = "--cacert",
@@ -103,6 +100,19 @@ final class TargetOptions {
     this.environment = environment;
   }
 
+  /// picocli starts a new list after the subcommand, which would drop the endpoints before it.
+  @Option(
+      names = "--endpoints",
+      scope = INHERIT,
+      paramLabel = "URLS",
+      description = "Comma-separated client URLs of members outside Kubernetes. Can be repeated.")
+  void addEndpoints(List<String> given) {
+    if (!given.isEmpty()) {
+      Stream<String> earlier = endpoints == null ? Stream.empty() : endpoints.stream();
+      endpoints = Stream.concat(earlier, given.stream()).distinct().toList();
+    }
+  }
+
   /// @param name the StoreCluster's name. If null, the endpoints are used, or else the namespace's
   ///     only StoreCluster.
   Cluster openCluster(@Nullable String name) {
@@ -143,7 +153,10 @@ final class TargetOptions {
 
   private Optional<String> endpointUrls() {
     boolean kubernetes = namespace != null || context != null || kubeconfig != null;
-    return flagOrVariable(endpoints, "ENDPOINTS", kubernetes ? Map.of() : environment);
+    return flagOrVariable(
+        endpoints == null ? null : String.join(",", endpoints),
+        "ENDPOINTS",
+        kubernetes ? Map.of() : environment);
   }
 
   /// @param nonKubernetesHint the advice to print if the user passed `--endpoints`

@@ -125,6 +125,16 @@ class CoxswainTest {
     assertThat(printed.toString()).startsWith("error: ").doesNotContain("hush");
   }
 
+  @ParameterizedTest
+  @CsvSource({"status --endpoints $A --endpoints $B", "--endpoints $A status --endpoints $B"})
+  void endpointsCanBeRepeated(String line) {
+    String other = "127.0.0.1:" + FreePorts.one();
+
+    program().execute(line.replace("$A", CLOSED).replace("$B", other).split(" ", -1));
+
+    assertThat(printed.toString()).contains("no member responds", CLOSED, other);
+  }
+
   @Test
   void anActThatLosesSomethingNeedsTheWordOrTheFlag() throws IOException {
     Consent consent = new Consent();
