@@ -64,7 +64,7 @@ public final class Coxswain {
     this.program = program;
     this.terminal = terminal;
     // The kubectl plugin targets Kubernetes, so it ignores etcdctl's environment variables.
-    this.target = new TargetOptions(program.equals(PLUGIN) ? Map.of() : environment);
+    this.target = new TargetOptions(program.equals(PLUGIN) ? Map.of() : environment, terminal);
   }
 
   public static void main(String[] arguments) {

@@ -7,6 +7,7 @@ import io.coxswain.cli.cluster.EndpointCluster;
 import io.coxswain.cli.cluster.KubernetesCluster;
 import io.coxswain.cli.cluster.Namespace;
 import io.coxswain.cli.cluster.UserError;
+import io.coxswain.cli.screen.Terminal;
 import io.coxswain.client.ClientCredentials;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +25,7 @@ import picocli.CommandLine.Option;
 /// variables.
 final class TargetOptions {
   private final Map<String, String> environment;
+  private final Terminal terminal;
 
   @Option(
       names = {"-n", "--namespace"},
@@ -73,7 +75,9 @@ final class TargetOptions {
       names = "--user",
       scope = INHERIT,
       paramLabel = "NAME[:PASSWORD]",
-      description = "User to authenticate as. Omit the password for a user in spec.auth.users.")
+      description =
+          "User to authenticate as. Omit the password for a user in spec.auth.users."
+              + " With --endpoints, a terminal prompts for a missing password.")
   @Nullable String user;
 
   @Option(
@@ -96,8 +100,9 @@ final class TargetOptions {
   @Nullable Boolean insecureTransport;
 
   /// @param environment supplies the `ETCDCTL_` variables, which apply if no StoreCluster is named
-  TargetOptions(Map<String, String> environment) {
+  TargetOptions(Map<String, String> environment, Terminal terminal) {
     this.environment = environment;
+    this.terminal = terminal;
   }
 
   /// picocli starts a new list after the subcommand, which would drop the endpoints before it.
@@ -124,9 +129,18 @@ final class TargetOptions {
   }
 
   EndpointCluster openEndpoints(String urls) {
+    List<String> addresses = EndpointCluster.splitUrls(urls);
+    Map<String, String> entries = credentials(environment);
+    if (entries.containsKey(ClientCredentials.USERNAME)
+        && !entries.containsKey(ClientCredentials.PASSWORD)) {
+      // Without a terminal the command goes on, because it may need no login.
+      terminal
+          .promptForPassword()
+          .ifPresent(password -> entries.put(ClientCredentials.PASSWORD, password));
+    }
     return new EndpointCluster(
-        EndpointCluster.splitUrls(urls),
-        credentials(environment),
+        addresses,
+        entries,
         !isSet(insecureTransport, "INSECURE_TRANSPORT", true),
         verifiesServer());
   }

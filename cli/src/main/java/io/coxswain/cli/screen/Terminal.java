@@ -14,6 +14,7 @@ import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The input and output of a command. Results go to `out`; progress, prompts and errors go to
@@ -137,6 +138,20 @@ public record Terminal(
   public boolean tryConfirm(String warning, String word) throws IOException {
     printProgress(warning);
     return keyboard != null && promptFor(keyboard, word);
+  }
+
+  /// Prompts for a password without echo. Returns empty without a terminal, or if its input ends.
+  @SuppressWarnings("SystemConsoleNull") // System.console() can return null in Java 25
+  public Optional<String> promptForPassword() {
+    if (keyboard == null) {
+      return Optional.empty();
+    }
+    Console console = System.console();
+    if (console != null) {
+      return Optional.ofNullable(console.readPassword("Password: ")).map(String::new);
+    }
+    err.printf("Password: ");
+    return keyboard.lines().findFirst();
   }
 
   private boolean promptFor(BufferedReader input, String word) throws IOException {

@@ -211,20 +211,24 @@ class DiagnoseEtcdIT {
       assertThat(report.path("members").findValuesAsText("role"))
           .containsExactlyInAnyOrder("leader", "learner");
       assertThat(report.path("notes").toString()).doesNotContain("login");
+      assertThat(diagnose(Cli.at(url).typing("secret"), "--user=root").path("notes").toString())
+          .doesNotContain("login");
       assertThat(diagnose(Cli.at(url)).path("notes").toString()).contains("Add --user");
+      assertThat(diagnose(Cli.at(url), "--user=root").path("notes").toString())
+          .contains("Add --user NAME:PASSWORD");
       assertThat(Cli.at(url).run("diagnose", "--user=root:wrong").error())
           .contains("password is wrong");
     }
   }
 
   @Test
-  void presentsAClientCertificate() throws Exception {
+  void presentsAClientCertificateAndLogsIn() throws Exception {
     Instant start = Instant.now().minus(Duration.ofHours(1));
     Instant end = start.plus(Duration.ofDays(1));
     KeyedCertificate ca = Issuer.createCa("CN=test", start, end);
     KeyedCertificate own =
         Issuer.issue(
-            ca, new CertificateTemplate("CN=root", List.of("127.0.0.1"), Set.of(), start, end));
+            ca, new CertificateTemplate("CN=client", List.of("127.0.0.1"), Set.of(), start, end));
     String caFile = Files.writeString(directory.resolve("ca.crt"), ca.certificatePem()).toString();
     String certificate =
         Files.writeString(directory.resolve("tls.crt"), own.certificatePem()).toString();
@@ -236,6 +240,7 @@ class DiagnoseEtcdIT {
             directory,
             "https://" + address,
             FreePorts.url(),
+            "--bcrypt-cost=4",
             "--client-cert-auth",
             "--trusted-ca-file=" + caFile,
             "--cert-file=" + certificate,
@@ -251,6 +256,39 @@ class DiagnoseEtcdIT {
           .isEqualTo("leader");
       assertThat(cli.run("diagnose").error()).contains("add --cacert");
       assertThat(cli.run("diagnose", "--seconds=1").error()).contains("add --cacert");
+
+      String url = "https://" + address;
+      String[] tls = {"--cacert=" + caFile, "--cert=" + certificate, "--key=" + key};
+      etcdctl(url, tls[0], tls[1], tls[2], "user", "add", "root:secret");
+      etcdctl(url, tls[0], tls[1], tls[2], "auth", "enable");
+      Cli byFlags =
+          new Cli(
+              "coxswain",
+              List.of("--endpoints=" + url, tls[0], tls[1], tls[2], "--user=root:secret"),
+              Map.of(),
+              null);
+      Cli byVariables =
+          withVariables(
+              Map.of(
+                  "ETCDCTL_ENDPOINTS",
+                  url,
+                  "ETCDCTL_CACERT",
+                  caFile,
+                  "ETCDCTL_CERT",
+                  certificate,
+                  "ETCDCTL_KEY",
+                  key,
+                  "ETCDCTL_USER",
+                  "root",
+                  "ETCDCTL_PASSWORD",
+                  "secret"));
+      for (Cli loggedIn : List.of(byFlags, byVariables)) {
+        Cli.Result result = loggedIn.run("diagnose", "--seconds=3");
+        assertThat(result.out())
+            .as(result.err())
+            .contains("leader")
+            .doesNotContain("login", "not available", "secret");
+      }
     }
   }
 }
