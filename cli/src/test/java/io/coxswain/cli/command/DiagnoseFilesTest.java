@@ -257,6 +257,18 @@ class DiagnoseFilesTest {
     assertThat(findings(start("a1", "a").repeat(3))).isEqualTo("FlappingMember(a)");
   }
 
+  @ParameterizedTest
+  @CsvSource({"2", "511", "3000000"})
+  void skipsTheNulBytesOfATruncatedLog(int count) throws IOException {
+    String hole = "\0".repeat(count);
+    byte[] log = (hole + SLOW_FSYNC.repeat(5) + hole + SLOW_FSYNC).getBytes(UTF_8);
+
+    assertThat(report(log).at("/problems/0/evidence").asText()).contains("6 slow WAL fsyncs");
+    for (String binary : List.of(hole, hole + "\4\0\0\0\0\0\0\0" + SLOW_FSYNC)) {
+      assertThat(run(binary.getBytes(UTF_8), "--logs", "-").err()).contains("is not text");
+    }
+  }
+
   /// A reading with this many fsyncs below 8 ms, and between 1 and 2 s.
   private static String metrics(String id, int cpuSeconds, long fast, long slow) {
     return """

@@ -12,6 +12,7 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.Charset;
+import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.zip.GZIPInputStream;
 
@@ -47,7 +48,7 @@ final class TextLines {
       }
       int start = 0;
       for (int i = 0; i <= count; i++) {
-        if (i == count || buffer[i] == '\n' || buffer[i] == '\r') {
+        if (i == count || buffer[i] == '\n' || buffer[i] == '\r' || buffer[i] == '\0') {
           line.append(buffer, start, Math.min(i - start, LINE_CHARS_MAX - line.length()));
           start = i + 1;
           if (i < count) {
@@ -86,6 +87,10 @@ final class TextLines {
       in = new BufferedInputStream(new GZIPInputStream(in));
       head = peek(in);
     }
+    // A single NUL byte can be half of a UTF-16 character.
+    if (startsWith(head, 0, 0) && skipNuls(in)) {
+      head = peek(in);
+    }
     Charset charset = UTF_8;
     if (startsWith(head, 0xff, 0xfe) || (head.length > 3 && head[1] == 0 && head[3] == 0)) {
       charset = UTF_16LE;
@@ -101,6 +106,20 @@ final class TextLines {
           source);
     }
     return new InputStreamReader(in, charset);
+  }
+
+  /// Skips the NUL bytes that logrotate's `copytruncate` leaves, and returns whether data follows.
+  private static boolean skipNuls(BufferedInputStream in) throws IOException {
+    byte[] nuls = new byte[PEEK_BYTES];
+    for (long total = 0; total < (long) MEBIBYTES_MAX << 20; total += PEEK_BYTES) {
+      byte[] head = peek(in);
+      int count = Arrays.mismatch(head, nuls);
+      in.skipNBytes(count < 0 ? PEEK_BYTES : count);
+      if (count >= 0) {
+        return count < head.length;
+      }
+    }
+    return false;
   }
 
   private static byte[] peek(BufferedInputStream in) throws IOException {
