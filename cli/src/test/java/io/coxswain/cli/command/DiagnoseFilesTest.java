@@ -269,6 +269,18 @@ class DiagnoseFilesTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"NOSPACE, CorruptAlarm()", "CORRUPT, SpaceExceeded()"})
+  void disarmingOneAlarmLeavesTheOther(String disarmed, String left) throws IOException {
+    String both =
+        zap("alarm raised", "'alarm':'NOSPACE'") + zap("alarm raised", "'alarm':'CORRUPT'");
+
+    assertThat(findings(both + zap("alarm disarmed", "'alarm':'%s'".formatted(disarmed))))
+        .isEqualTo(left);
+    assertThat(findings(both + "I | etcdserver: alarm disarmed memberID:1 alarm:" + disarmed))
+        .isEqualTo(left);
+  }
+
   /// A reading with this many fsyncs below 8 ms, and between 1 and 2 s.
   private static String metrics(String id, int cpuSeconds, long fast, long slow) {
     return """

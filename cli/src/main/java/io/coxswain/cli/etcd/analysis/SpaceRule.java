@@ -50,15 +50,15 @@ final class SpaceRule {
   }
 
   static Optional<Finding> findNoSpaceAlarm(Observations cluster) {
-    return alarm(cluster, "NOSPACE", Kind.NO_SPACE, Cause.SPACE_EXCEEDED);
+    return alarm(cluster, "NOSPACE", Kind.NO_SPACE, Kind.NO_SPACE_DISARMED, Cause.SPACE_EXCEEDED);
   }
 
   static Optional<Finding> findCorruptAlarm(Observations cluster) {
-    return alarm(cluster, "CORRUPT", Kind.CORRUPT, Cause.CORRUPT_ALARM);
+    return alarm(cluster, "CORRUPT", Kind.CORRUPT, Kind.CORRUPT_DISARMED, Cause.CORRUPT_ALARM);
   }
 
   private static Optional<Finding> alarm(
-      Observations cluster, String name, Kind kind, Cause cause) {
+      Observations cluster, String name, Kind kind, Kind disarmed, Cause cause) {
     if (cluster.activeAlarms().contains(name)) {
       return Optional.of(
           cause.of("", true, "the %s alarm is active, so etcd rejects writes".formatted(name)));
@@ -66,7 +66,7 @@ final class SpaceRule {
     for (Member member : cluster.members()) {
       List<LogEvent> active =
           member.log().reversed().stream()
-              .takeWhile(event -> event.kind() != Kind.ALARM_DISARMED)
+              .takeWhile(event -> event.kind() != disarmed)
               .filter(event -> event.kind() == kind)
               .toList()
               .reversed();

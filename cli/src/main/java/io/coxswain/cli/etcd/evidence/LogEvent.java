@@ -37,7 +37,8 @@ public record LogEvent(Kind kind, String time, String subject, double seconds) {
     DEFRAGMENTED,
     NO_SPACE,
     CORRUPT,
-    ALARM_DISARMED
+    NO_SPACE_DISARMED,
+    CORRUPT_DISARMED
   }
 
   /// Empty if the line has no valid date.

@@ -88,7 +88,7 @@ final class LogLine {
           phrase("alarm NOSPACE raised", Kind.NO_SPACE),
           phrase("alarm CORRUPT raised", Kind.CORRUPT),
           phrase("alarm raised", Kind.NO_SPACE),
-          phrase("alarm disarmed", Kind.ALARM_DISARMED),
+          phrase("alarm disarmed", Kind.NO_SPACE_DISARMED),
           phrase("starting an etcd server", Kind.STARTED),
           phrase("etcd Version: ", Kind.STARTED),
           phrase("received signal; shutting down", Kind.STOPPING),
@@ -174,6 +174,8 @@ final class LogLine {
       case PEER_ACTIVE, PEER_INACTIVE, STREAM_LOST, PROBE_FAILED -> event(kind, peer(), 0);
       case PEER_REMOVED -> event(kind, find(REMOVED_PEER).orElse(""), 0);
       case NO_SPACE -> event(text.contains("CORRUPT") ? Kind.CORRUPT : kind, "", 0);
+      case NO_SPACE_DISARMED ->
+          event(text.contains("CORRUPT") ? Kind.CORRUPT_DISARMED : kind, "", 0);
       default -> event(kind, "", 0);
     };
   }
