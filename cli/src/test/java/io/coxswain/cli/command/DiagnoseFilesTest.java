@@ -281,6 +281,43 @@ class DiagnoseFilesTest {
         .isEqualTo(left);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "Jan 01 12:00:00 node1 smartd[9]:",
+    "Jan  1 12:00:00 node1 kernel:",
+    "2030-01-01T12:00:00+00:00 node1 k3s[9]:",
+    "Tue 2030-01-01 12:00:00 UTC node1 etcd-backup[9]:"
+  })
+  void ignoresOtherProgramsInASyslog(String prefix) throws IOException {
+    String etcd = "Jan 01 12:00:00 node1 etcd[7]: ";
+    String log =
+        prefix
+            + " alarm raised\n"
+            + prefix
+            + " got signal, shutting down\n"
+            + etcd
+            + "health check for peer b2 could not connect\n";
+
+    assertThat(findings(log)).isEqualTo("MemberUnreachable(b2)");
+    assertThat(run((prefix + " alarm raised").getBytes(UTF_8), "--logs", "-").err())
+        .contains("neither metrics nor log lines");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '^',
+      textBlock =
+          """
+          etcd: sync duration of 2s, expected less than 1s
+          k3s[7]: {"level":"warn","caller":"wal/wal.go:805","msg":"slow fdatasync","took":"2s"}
+          rke2[7]: {"level":"warn","caller":"wal/wal.go:805","msg":"slow fdatasync","took":"2s"}
+          docker[7]: 2030-01-01 12:00:00.1 W | wal: sync duration of 2s, expected less than 1s
+          podman[7]: 2030-01-01T12:00:00.1Z#011warn#011wal/wal.go:885#011slow fdatasync#011{"took": "2s"}
+          """)
+  void readsTheLinesThatAnotherProgramRelays(String line) throws IOException {
+    assertThat(findings("Jan 01 12:00:00 node1 " + line)).startsWith("SlowDisk(");
+  }
+
   /// A reading with this many fsyncs below 8 ms, and between 1 and 2 s.
   private static String metrics(String id, int cpuSeconds, long fast, long slow) {
     return """

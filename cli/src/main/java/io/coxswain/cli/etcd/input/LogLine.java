@@ -55,8 +55,15 @@ final class LogLine {
       Pattern.compile("range_response_count:(\\d{1,15}) size:(\\d{1,15})");
   private static final Pattern OF_ETCD =
       Pattern.compile(
-          "[\"\\s](?:etcdserver|etcdmain|embed|rafthttp|membership|mvcc|wal|v3rpc|txn|backend|traceutil)/\\w+\\.go:|"
-              + " [IWENC] \\| (?:etcd|embed|raft|mvcc|wal)| etcd\\[\\d+]: ");
+          "(?:[\"\\s]|#011)(?:etcdserver|etcdmain|etcdhttp|embed|raft|rafthttp|membership|mvcc|wal|v3rpc|txn|backend|osutil|traceutil)/\\w+\\.go:|"
+              + " [IWENC] \\| (?:etcd|embed|raft|mvcc|wal|pkg/osutil)|raft\\.node: |["
+              + " /]etcd(?:\\[\\d+])?: ");
+
+  /// The prefix of syslog or journald, which ends with a program's name and usually its process ID.
+  private static final Pattern SYSLOG_PREFIX =
+      Pattern.compile(
+          "[^{|]*\\[\\d+]: |(?:[A-Z][a-z]{2} +\\d+ [\\d:.]+|\\d{4}-[-\\dT:.,+Z]+) [-\\w.]+"
+              + " [^\\s:]+: ");
 
   /// A phrase of a message. A line that has none of a kind may still describe the member.
   private record Phrase(String text, Optional<Kind> kind) {}
@@ -109,7 +116,12 @@ final class LogLine {
   LogLine(String line) {
     // Docker's log files and journalctl's JSON output quote the line once more.
     text = line.contains("\\\"msg\\\":") ? line.replace("\\\"", "\"") : line;
-    phrase = firstPhrase(text);
+    phrase = firstPhrase(text).filter(_ -> !isOfAnotherProgram(head(text)));
+  }
+
+  /// k3s, rke2, Docker and Podman relay etcd's lines under their own names, so the format counts too.
+  private static boolean isOfAnotherProgram(String head) {
+    return SYSLOG_PREFIX.matcher(head).lookingAt() && !OF_ETCD.matcher(head).find();
   }
 
   private static Phrase phrase(String text, Kind kind) {
