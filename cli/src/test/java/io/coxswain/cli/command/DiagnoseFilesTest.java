@@ -318,6 +318,34 @@ class DiagnoseFilesTest {
     assertThat(findings("Jan 01 12:00:00 node1 " + line)).startsWith("SlowDisk(");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "2030-01-01T12:00:0%d+00:00",
+    "2030-01-01T12:00:00.00000%d+00:00",
+    "Jan 01 12:00:0%d"
+  })
+  void aReversedLogGivesTheSameReport(String time) throws IOException {
+    List<String> lines = new ArrayList<>();
+    for (String message :
+        List.of(
+            "etcd Version: 3.4.30",
+            "election = 2000ms",
+            "starting member a1 in cluster c1",
+            "alarm NOSPACE raised by peer a1",
+            "received terminated signal, shutting down...",
+            "etcd Version: 3.4.30",
+            "election = 5000ms",
+            "starting member a1 in cluster c1",
+            "alarm disarmed alarm:NOSPACE")) {
+      lines.add(time.replace("%d", "" + lines.size()) + " node1 etcd[7]: " + message);
+    }
+
+    Result reversed = run(String.join("\n", lines.reversed()).getBytes(UTF_8), "--logs", "-");
+
+    assertThat(reversed.out()).contains("--election-timeout=5000");
+    assertThat(reversed).isEqualTo(run(String.join("\n", lines).getBytes(UTF_8), "--logs", "-"));
+  }
+
   /// A reading with this many fsyncs below 8 ms, and between 1 and 2 s.
   private static String metrics(String id, int cpuSeconds, long fast, long slow) {
     return """

@@ -26,7 +26,8 @@ final class LogLine {
 
   private static final String DURATION = "((?:\\d[\\d.]{0,20}+(?:h|ms|m|s|[µμu]s|ns)){1,3}+)(?<=s)";
   private static final Pattern TIME =
-      Pattern.compile("(\\d{4})[-/](\\d\\d)[-/](\\d\\d)[T ](\\d\\d:\\d\\d:\\d\\d)");
+      Pattern.compile("(\\d{4})[-/](\\d\\d)[-/](\\d\\d)[T ](\\d\\d:\\d\\d:\\d\\d)(\\.\\d+)?");
+  private static final String MONTHS = "JanFebMarAprMayJunJulAugSepOctNovDec";
   private static final Pattern SYSLOG_TIME =
       Pattern.compile("^([A-Z][a-z]{2} +\\d+ \\d\\d:\\d\\d:\\d\\d)");
   private static final Pattern PEER =
@@ -201,6 +202,16 @@ final class LogLine {
             : find(SYSLOG_TIME).orElse(""),
         subject,
         seconds);
+  }
+
+  /// The line's time as a text that sorts by time among lines of one format, or empty.
+  String sortableTime() {
+    Matcher time = TIME.matcher(head(text));
+    return time.find()
+        ? time.group().replaceAll("\\D", "")
+        : find(SYSLOG_TIME)
+            .map(date -> (char) ('A' + MONTHS.indexOf(date.substring(0, 3))) + date)
+            .orElse("");
   }
 
   private String peer() {

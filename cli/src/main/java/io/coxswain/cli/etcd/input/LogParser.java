@@ -27,10 +27,17 @@ final class LogParser {
               + " [\\d:.]+|\\d{4}-[-\\dT:.,+Z]+) ([-\\w.]{1,253}) [-\\w.@]{1,99}\\[\\d+]: ");
 
   private final String source;
-  private final Map<String, Section> current = new LinkedHashMap<>();
-  private final List<Section> sections = new ArrayList<>();
+  private final Map<String, List<Entry>> byWriter = new LinkedHashMap<>();
   private boolean recognized;
   private int events;
+
+  /// The facts of a line, which take less memory than its text.
+  private record Entry(
+      String time,
+      Optional<LogEvent> event,
+      Optional<String> id,
+      Optional<String> name,
+      Map<String, String> settings) {}
 
   /// Consecutive lines of one member.
   private static final class Section {
@@ -54,26 +61,16 @@ final class LogParser {
     if (!line.isKnown()) {
       return;
     }
-    String writer = writer(text);
-    Optional<LogEvent> event = line.event();
-    Optional<String> id = line.memberId();
-    Section known = current.get(writer);
-    // A member logs its start before its ID, so a start may be that of another member.
-    boolean another =
-        known == null
-            || (!known.id.isEmpty()
-                && (event.filter(one -> one.kind() == Kind.STARTED).isPresent()
-                    || !id.orElse(known.id).equals(known.id)));
-    Section section = known == null || another ? new Section(writer) : known;
-    if (another) {
-      current.put(writer, section);
-      sections.add(section);
-    }
-    id.ifPresent(value -> section.id = value);
-    line.memberName().ifPresent(name -> section.name = name);
-    section.settings.putAll(line.settings());
-    event.ifPresent(section.log::add);
-    if (++events > EVENTS_MAX || current.size() > MEMBERS_MAX) {
+    byWriter
+        .computeIfAbsent(writer(text), _ -> new ArrayList<>())
+        .add(
+            new Entry(
+                line.sortableTime(),
+                line.event(),
+                line.memberId(),
+                line.memberName(),
+                Map.copyOf(line.settings())));
+    if (++events > EVENTS_MAX || byWriter.size() > MEMBERS_MAX) {
       throw new UserError(
           "%s has more than %d warnings or %d members. Pass the period of the problem in one"
               + " cluster, for example with tail -n 100000.",
@@ -91,12 +88,43 @@ final class LogParser {
     return source;
   }
 
+  /// Reverses a log whose time mostly runs backwards, as with `journalctl -r`. Sorting would mix
+  /// concatenated logs.
+  private static List<Entry> oldestFirst(List<Entry> entries) {
+    List<String> times = entries.stream().map(Entry::time).filter(time -> !time.isEmpty()).toList();
+    int direction = 0;
+    for (int i = 1; i < times.size(); i++) {
+      direction += Integer.signum(times.get(i).compareTo(times.get(i - 1)));
+    }
+    return direction < 0 ? entries.reversed() : entries;
+  }
+
+  private static List<Section> sections(String writer, List<Entry> entries) {
+    List<Section> sections = new ArrayList<>(List.of(new Section(writer)));
+    for (Entry entry : oldestFirst(entries)) {
+      String known = sections.getLast().id;
+      // A member logs its start before its ID, so a start may be that of another member.
+      boolean start = entry.event().filter(one -> one.kind() == Kind.STARTED).isPresent();
+      if (!known.isEmpty() && (start || !entry.id().orElse(known).equals(known))) {
+        sections.add(new Section(writer));
+      }
+      Section section = sections.getLast();
+      entry.id().ifPresent(id -> section.id = id);
+      entry.name().ifPresent(name -> section.name = name);
+      section.settings.putAll(entry.settings());
+      entry.event().ifPresent(section.log::add);
+    }
+    return sections;
+  }
+
   /// Whether any line was one of etcd's.
   boolean isOfEtcd() {
     return recognized;
   }
 
   List<Member> members() {
+    List<Section> sections = new ArrayList<>();
+    byWriter.forEach((writer, entries) -> sections.addAll(sections(writer, entries)));
     Map<String, Section> merged = new LinkedHashMap<>();
     for (Section section : sections) {
       Section all =
