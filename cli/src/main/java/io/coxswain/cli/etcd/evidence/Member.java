@@ -32,11 +32,6 @@ public record Member(
     return !sample.scrapes().isEmpty();
   }
 
-  /// Whether the member is on etcd's member list, if there is one. A file gives neither of these.
-  public boolean isListed() {
-    return !clientUrls.isEmpty() || !sample.failure().isEmpty();
-  }
-
   public Optional<String> version() {
     return sample.last().info(Metric.VERSION).or(() -> Optional.ofNullable(settings.get(VERSION)));
   }

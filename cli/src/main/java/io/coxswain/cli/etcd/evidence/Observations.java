@@ -9,25 +9,26 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// All that was observed of a cluster.
 ///
-/// @param listed whether `members` is the cluster's member list. Otherwise there may be more.
+/// @param listedIds the IDs on etcd's member list, or empty if the input does not have that list
 /// @param alarms the alarms in etcd's status, such as `NOSPACE`
 /// @param usesAuth whether etcd is known to have authentication enabled
 /// @param notes remarks about input that is missing
 public record Observations(
     List<Member> members,
-    boolean listed,
+    Set<String> listedIds,
     List<String> alarms,
     boolean usesAuth,
     List<String> notes) {
   private static final int NAME_CHARS_MAX = 100;
 
   public static Observations of(List<Member> members, List<String> notes) {
-    return new Observations(members, false, List.of(), false, notes);
+    return new Observations(members, Set.of(), List.of(), false, notes);
   }
 
   /// Adds the observations of another source. Members with the same ID are merged, and this
@@ -39,7 +40,7 @@ public record Observations(
             merged.merge(one.id().isEmpty() ? one.name() : one.id(), one, Observations::merge));
     return new Observations(
         withDistinctNames(List.copyOf(merged.values())),
-        listed,
+        listedIds,
         alarms,
         usesAuth,
         Stream.concat(notes.stream(), other.notes.stream()).toList());
@@ -96,9 +97,16 @@ public record Observations(
     return LogEvent.inOrder(all);
   }
 
+  /// Whether the member list is known. Otherwise the cluster may have more members.
+  public boolean listed() {
+    return !listedIds.isEmpty();
+  }
+
   /// Leaves out the files of members that were removed from the member list.
   public List<Member> currentMembers() {
-    return members.stream().filter(one -> !listed || one.isListed() || one.id().isEmpty()).toList();
+    return members.stream()
+        .filter(one -> !listed() || listedIds.contains(one.id()) || one.id().isEmpty())
+        .toList();
   }
 
   /// Each voter once. Beside metrics, a log without an ID is probably that of one of their members.
@@ -106,8 +114,10 @@ public record Observations(
     boolean onlyLogs = members.stream().noneMatch(Member::hasMetrics);
     return members.stream()
         .filter(one -> !one.learner())
-        .filter(
-            one -> listed ? one.isListed() : onlyLogs || one.hasMetrics() || !one.id().isEmpty())
+        .filter(one ->
+            listed()
+                ? listedIds.contains(one.id())
+                : onlyLogs || one.hasMetrics() || !one.id().isEmpty())
         .toList();
   }
 

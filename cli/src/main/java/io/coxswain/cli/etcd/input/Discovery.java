@@ -241,7 +241,7 @@ public final class Discovery {
     return probed.keySet().stream().filter(url -> idAt(url).equals(Optional.of(id))).findFirst();
   }
 
-  private static String idOf(Member member) {
+  static String idOf(Member member) {
     return Long.toHexString(member.getID());
   }
 

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
 
 /// Samples all members for a while. Each has its own threads, so that one that hangs delays no other.
 public final class Sampler {
@@ -56,7 +57,7 @@ public final class Sampler {
     Membership membership = discovery.membership();
     return new Observations(
         probes.stream().map(probe -> probe.result(this::ownPause)).toList(),
-        !membership.members().isEmpty(),
+        membership.members().stream().map(Discovery::idOf).collect(Collectors.toSet()),
         membership.alarms(),
         membership.usesAuth(),
         discovery.notes());

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 
 /// Plays a minute of a healthy etcd with the members a, b and c, which a test changes second by second.
 final class PlayedEtcd {
@@ -202,7 +203,11 @@ final class PlayedEtcd {
       }
     }
     return new Observations(
-            members.stream().map(Played::member).toList(), true, alarms, false, List.of())
+            members.stream().map(Played::member).toList(),
+            members.stream().map(one -> one.name).collect(Collectors.toSet()),
+            alarms,
+            false,
+            List.of())
         .plus(Observations.of(files, List.of()));
   }
 

@@ -1,0 +1,36 @@
+package io.coxswain.cli.etcd.analysis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coxswain.cli.etcd.evidence.LogEvent;
+import io.coxswain.cli.etcd.evidence.Member;
+import io.coxswain.cli.etcd.evidence.Observations;
+import io.coxswain.cli.etcd.evidence.Sample;
+import io.coxswain.cli.etcd.evidence.Scrape;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/// etcd's member list decides which members belong to the cluster.
+class MemberListTest {
+  private static final Sample ANSWERED = Sample.ofScrapes(List.of(Scrape.EMPTY));
+
+  private static Member member(String id, Sample sample, LogEvent... log) {
+    return new Member(id, id, false, List.of(), Map.of(), sample, List.of(log));
+  }
+
+  private static Observations listed(Member member) {
+    return new Observations(List.of(member), Set.of(member.id()), List.of(), false, List.of());
+  }
+
+  @Test
+  void aListedMemberWithoutAClientUrlIsAVoter() {
+    Member unstarted = member("a1", new Sample(List.of(), List.of(), List.of(), "no client URL"));
+    Observations saved = Observations.of(List.of(member("a1", ANSWERED)), List.of());
+
+    assertThat(listed(unstarted).voters()).hasSize(1);
+    assertThat(listed(unstarted).plus(saved).voters()).hasSize(1);
+    assertThat(listed(member("a1", ANSWERED)).voters()).hasSize(1);
+  }
+}
