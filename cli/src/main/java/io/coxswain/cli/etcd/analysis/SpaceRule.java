@@ -63,7 +63,7 @@ final class SpaceRule {
       return Optional.of(
           cause.of("", true, "the %s alarm is active, so etcd rejects writes".formatted(name)));
     }
-    for (Member member : cluster.members()) {
+    for (Member member : cluster.currentMembers()) {
       List<LogEvent> active =
           member.log().reversed().stream()
               .takeWhile(event -> event.kind() != disarmed)

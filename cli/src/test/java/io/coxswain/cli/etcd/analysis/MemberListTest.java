@@ -33,4 +33,13 @@ class MemberListTest {
     assertThat(listed(unstarted).plus(saved).voters()).hasSize(1);
     assertThat(listed(member("a1", ANSWERED)).voters()).hasSize(1);
   }
+
+  @Test
+  void theLogOfARemovedMemberRaisesNoAlarm() {
+    Member removed = member("b2", Sample.NONE, new LogEvent(LogEvent.Kind.CORRUPT, "", "", 0));
+    Observations saved = Observations.of(List.of(removed), List.of());
+
+    assertThat(SpaceRule.find(saved)).hasSize(1);
+    assertThat(SpaceRule.find(listed(member("a1", ANSWERED)).plus(saved))).isEmpty();
+  }
 }
