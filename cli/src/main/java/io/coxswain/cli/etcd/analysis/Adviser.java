@@ -16,14 +16,10 @@ record Adviser(Timeouts current, boolean assumed) {
       return advice(current, "a cluster with one voter holds no elections");
     }
     List<Member> all = cluster.currentMembers().stream().filter(one -> !one.learner()).toList();
-    // A file without an ID may show a voter's disk again, so such files need their own majority.
-    List<Member> unmatched = all.stream().filter(one -> !voters.contains(one)).toList();
     double fsync =
         Math.max(
             TimeoutRule.quorumFsync(recurringFsyncs(voters, findings)),
-            TimeoutRule.longest(
-                recurringFsyncs(unmatched, findings),
-                (Math.max(voters.size(), unmatched.size()) + 1) / 2));
+            unmatchedFsync(all, voters, findings));
     boolean tooTight = findings.stream().anyMatch(one -> one.cause() == Cause.TIMING_TOO_TIGHT);
     if (TimeoutRule.covers(current, roundTrip, fsync) && !tooTight) {
       return advice(current, whyKeep(all, findings));
@@ -45,6 +41,15 @@ record Adviser(Timeouts current, boolean assumed) {
             : "etcd needs a heartbeat interval of one round trip and an election timeout of ten,"
                 + " and a round trip takes "
                 + Words.duration(roundTrip));
+  }
+
+  /// A file without an ID may show a voter's disk again, so it is never added to the voters. Such
+  /// files count only if they alone show slow disks on half of the cluster.
+  private static double unmatchedFsync(
+      List<Member> all, List<Member> voters, List<Finding> findings) {
+    List<Member> files = all.stream().filter(one -> !voters.contains(one)).toList();
+    int clusterSize = Math.max(voters.size(), files.size());
+    return TimeoutRule.longest(recurringFsyncs(files, findings), (clusterSize + 1) / 2);
   }
 
   private static List<Double> recurringFsyncs(List<Member> members, List<Finding> findings) {
