@@ -51,6 +51,11 @@ public record Release(String commit, String version, int format) {
     return format >= 3;
   }
 
+  /// Whether it has feature level 3: earlier incarnations, the cause of a fence, and divergence.
+  public boolean hasLevelThree() {
+    return format >= 4;
+  }
+
   /// The directory of its golden files, which `testing/golden/README.md` describes.
   public Path goldenFiles() {
     return Checkout.root().resolve("testing/golden").resolve(version);

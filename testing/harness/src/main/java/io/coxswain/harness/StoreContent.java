@@ -147,7 +147,7 @@ public record StoreContent(Channel channel) {
         .toList();
   }
 
-  /// The incarnation ID, the standby state and the coordination record of a data directory.
+  /// The incarnation IDs, the standby state and the coordination record of a data directory.
   public List<String> coordination() {
     StandbyStatus standby =
         timed(StandbyGrpc.newBlockingStub(channel))
@@ -156,10 +156,12 @@ public record StoreContent(Channel channel) {
         timed(AdminGrpc.newBlockingStub(channel))
             .readCoordination(ReadCoordinationRequest.getDefaultInstance())
             .getRecord();
-    return List.of(
-        "incarnation %x".formatted(standby.getIncarnation()),
-        "standby " + line(standby.getState()),
-        "coordination " + line(record));
+    List<String> lines = new ArrayList<>();
+    lines.add("incarnation %x".formatted(standby.getIncarnation()));
+    standby.getEarlierIncarnationsList().forEach(one -> lines.add("earlier " + line(one)));
+    lines.add("standby " + line(standby.getState()));
+    lines.add("coordination " + line(record));
+    return lines;
   }
 
   /// The IDs and the member list, which etcd also reports.

@@ -38,6 +38,17 @@ class GoldenFilesTest {
             Stream.of(Arguments.of(release, "plain"), Arguments.of(release, "encrypted")));
   }
 
+  static Stream<Arguments> recoveredDirectories() throws IOException {
+    return releases().stream()
+        .filter(Release::hasLevelThree)
+        .flatMap(release ->
+            Stream.of(
+                Arguments.of(release, "fenced", "wal"),
+                Arguments.of(release, "fenced", "flushed"),
+                Arguments.of(release, "diverged", "wal"),
+                Arguments.of(release, "diverged", "flushed")));
+  }
+
   @ParameterizedTest
   @MethodSource("releases")
   void everyReleaseHasGoldenFiles(Release release) {
@@ -63,6 +74,19 @@ class GoldenFilesTest {
       client.ask("Put key: 'new' value: 'written'");
       assertThat(new StoreContent(client.channel).data(false))
           .anyMatch(line -> line.matches("key \"new\" .* value=\"written\""));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("recoveredDirectories")
+  void aMemberKeepsItsEarlierIncarnationsAndItsRole(Release release, String role, String place)
+      throws Exception {
+    unzip(release, role + "-" + place + ".zip", memberData());
+
+    try (EmbeddedMember member = EmbeddedMember.start(directory);
+        OneSide client = new OneSide(member.clientUrl())) {
+      assertThat(new StoreContent(client.channel).coordination())
+          .containsExactlyElementsOf(reported(release, role + ".txt"));
     }
   }
 

@@ -14,6 +14,7 @@ import io.coxswain.trials.versions.BackupAgent;
 import io.coxswain.trials.versions.Build;
 import io.coxswain.trials.versions.ClusterFeatureLevel;
 import io.coxswain.trials.versions.GoldenZip;
+import io.coxswain.trials.versions.LevelThreeData;
 import io.coxswain.trials.versions.LevelTwoData;
 import io.coxswain.trials.versions.SampleData;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
@@ -99,19 +101,13 @@ public final class RecordGolden {
 
   /// Returns the directory with the finished files.
   private Path write() throws IOException, InterruptedException {
-    member.useProgram(
-        Stream.concat(NEUTRAL_HOST_NAME.stream(), Stream.of(build.launcher().toString())).toList());
     if (release.hasUsersAndBackups()) {
       member.addFlag("--bcrypt-cost=4");
     }
     if (release.hasLevelTwo()) {
       member.addFlag("--site=west");
     }
-    member.start();
-    member.awaitLeader();
-    member.await(
-        "to raise its feature level",
-        () -> member.content().featureLevel() == ClusterFeatureLevel.supportedBy(member));
+    bootstrap(member);
     writeUntilFlushed();
     if (release.hasUsersAndBackups()) {
       writeTailWithBackups();
@@ -125,11 +121,52 @@ public final class RecordGolden {
       Files.write(out.resolve("coordination.txt"), member.content().coordination());
     }
     member.kill();
-    if (flushes() != 1) {
+    if (flushes(member) != 1) {
       throw new TrialFailed("The member flushed twice, so its WAL has no tail. Raise FLUSH_INDEX.");
     }
     GoldenZip.pack(member.data(), out.resolve("data-directory.zip"));
+    if (release.hasLevelThree()) {
+      writeRecovered("fenced", LevelThreeData::fence);
+      writeRecovered("diverged", LevelThreeData::diverge);
+    }
     return out;
+  }
+
+  private void bootstrap(MemberProcess single) throws IOException, InterruptedException {
+    single.useProgram(
+        Stream.concat(NEUTRAL_HOST_NAME.stream(), Stream.of(build.launcher().toString())).toList());
+    single.start();
+    single.awaitLeader();
+    single.await(
+        "to raise its feature level",
+        () -> single.content().featureLevel() == ClusterFeatureLevel.supportedBy(single));
+  }
+
+  /// Recovers the quorum of a new cluster and changes its role. Packs its data directory twice:
+  /// with these changes only in the WAL, and after a flush.
+  private void writeRecovered(String name, Consumer<MemberProcess> changeRole)
+      throws IOException, InterruptedException {
+    try (ProcessCluster cluster =
+        new ProcessCluster(home.resolve(name), List.of("default"), List.of("--log-level=debug"))) {
+      MemberProcess single = cluster.member("default");
+      bootstrap(single);
+      LevelThreeData.recoverQuorum(single);
+      changeRole.accept(single);
+      Files.write(out.resolve(name + ".txt"), single.content().coordination());
+      single.kill();
+      if (flushes(single) > 0) {
+        throw new TrialFailed("The %s member flushed, so its WAL is not replayed.".formatted(name));
+      }
+      GoldenZip.pack(single.data(), out.resolve(name + "-wal.zip"));
+
+      single.start("--snapshot-count=1");
+      single.awaitLeader();
+      // This read is linearizable, so it waits until the WAL is replayed.
+      var _ = single.content().coordination();
+      single.await("to flush all that it has applied", () -> hasFlushedAll(single));
+      single.kill();
+      GoldenZip.pack(single.data(), out.resolve(name + "-flushed.zip"));
+    }
   }
 
   private void writeUntilFlushed() throws InterruptedException {
@@ -146,13 +183,13 @@ public final class RecordGolden {
       LevelTwoData.addTenant(member, "root", 1, TenantMode.TENANT_MODE_ENFORCE);
       LevelTwoData.updateCoordination(member, "flushed");
     }
-    if (flushes() > 0) {
+    if (flushes(member) > 0) {
       throw new TrialFailed("The member flushed before the first round ended. Raise FLUSH_INDEX.");
     }
     while (member.status().getRaftAppliedIndex() < FLUSH_INDEX) {
       member.put("padding", "");
     }
-    member.await("to flush its state store", () -> flushes() > 0);
+    member.await("to flush its state store", () -> flushes(member) > 0);
   }
 
   private void writeTail() throws InterruptedException {
@@ -199,7 +236,13 @@ public final class RecordGolden {
                 CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build());
   }
 
-  private long flushes() {
+  private static boolean hasFlushedAll(MemberProcess member) {
+    long applied = member.status().getRaftAppliedIndex();
+    Pattern flush = Pattern.compile("(%s).*index\\W+%d\\b".formatted(FLUSHED, applied));
+    return member.firstLogLineWith(flush).isPresent();
+  }
+
+  private static long flushes(MemberProcess member) {
     return FLUSHED.matcher(member.log()).results().count();
   }
 }

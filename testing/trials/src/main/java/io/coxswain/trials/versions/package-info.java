@@ -3,8 +3,8 @@
 /// A [Build] is one version's launcher. [MixedCluster] restarts members with another build and forces snapshot transfers between
 /// builds. [ClusterFeatureLevel] raises its level.
 /// [BackupAgent] runs the agent of any build on one archive, and [Restores] restores it with the tools of any build.
-/// [SampleData] and [LevelTwoData] are the content that must survive, and [CheckedLoad] is the
-/// clients that run meanwhile. [GoldenZip] packs golden files.
+/// [SampleData], [LevelTwoData] and [LevelThreeData] are the content that must survive, and
+/// [CheckedLoad] is the clients that run meanwhile. [GoldenZip] packs golden files.
 ///
 /// Start reading at: [UpgradeRun], which combines them.
 @NullMarked
