@@ -3155,9 +3155,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.5.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.5.0-SNAPSHOT
 ---
 # Source: coxswain/templates/rbac.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -3167,9 +3167,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.5.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.5.0-SNAPSHOT
 rules:
   - apiGroups: [coxswain.dev]
     resources: [storeclusters]
@@ -3234,9 +3234,9 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.5.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.5.0-SNAPSHOT
 rules:
   - apiGroups: [coxswain.dev]
     resources: [storeclusters, storeclusters/scale, storetasks, storebackups]
@@ -3251,9 +3251,9 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-view: "true"
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.5.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.5.0-SNAPSHOT
 rules:
   - apiGroups: [coxswain.dev]
     resources: [storeclusters, storetasks, storebackups]
@@ -3268,9 +3268,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.5.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.5.0-SNAPSHOT
 rules:
   - apiGroups: [""]
     resources: [nodes]
@@ -3287,9 +3287,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.5.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.5.0-SNAPSHOT
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -3307,9 +3307,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.5.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.5.0-SNAPSHOT
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -3329,9 +3329,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.5.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.5.0-SNAPSHOT
 rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
@@ -3350,9 +3350,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.5.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.5.0-SNAPSHOT
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -3371,9 +3371,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.5.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.5.0-SNAPSHOT
 spec:
   replicas: 1
   selector:
@@ -3385,9 +3385,9 @@ spec:
       labels:
         app.kubernetes.io/name: coxswain-operator
         app.kubernetes.io/instance: coxswain
-        app.kubernetes.io/version: "0.4.0-SNAPSHOT"
+        app.kubernetes.io/version: "0.5.0-SNAPSHOT"
         app.kubernetes.io/managed-by: Helm
-        helm.sh/chart: coxswain-0.4.0-SNAPSHOT
+        helm.sh/chart: coxswain-0.5.0-SNAPSHOT
     spec:
       serviceAccountName: coxswain
       # The operator needs up to 8 seconds to finish its reconciles and release its Lease.
@@ -3401,7 +3401,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: coxswain/operator:0.4.0-SNAPSHOT
+          image: coxswain/operator:0.5.0-SNAPSHOT
           imagePullPolicy: IfNotPresent
           env:
             - name: POD_NAME
@@ -3422,7 +3422,7 @@ spec:
             - name: COXSWAIN_STORE_IMAGE
               value: "coxswain/store-node"
             - name: COXSWAIN_STORE_VERSION
-              value: "0.4.0-SNAPSHOT"
+              value: "0.5.0-SNAPSHOT"
             - name: COXSWAIN_USER_IDS
               value: "auto"
           ports:

@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.5.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.5.0-SNAPSHOT
 ---
 # Source: coxswain/templates/rbac.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -20,9 +20,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.5.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.5.0-SNAPSHOT
 rules:
   - apiGroups: [coxswain.dev]
     resources: [storeclusters]
@@ -87,9 +87,9 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.5.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.5.0-SNAPSHOT
 rules:
   - apiGroups: [coxswain.dev]
     resources: [storeclusters, storeclusters/scale, storetasks, storebackups]
@@ -104,9 +104,9 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-view: "true"
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.5.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.5.0-SNAPSHOT
 rules:
   - apiGroups: [coxswain.dev]
     resources: [storeclusters, storetasks, storebackups]
@@ -121,9 +121,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.5.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.5.0-SNAPSHOT
 rules:
   - apiGroups: [""]
     resources: [nodes]
@@ -140,9 +140,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.5.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.5.0-SNAPSHOT
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -160,9 +160,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.5.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.5.0-SNAPSHOT
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -182,9 +182,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.5.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.5.0-SNAPSHOT
 rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
@@ -203,9 +203,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.5.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.5.0-SNAPSHOT
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -224,9 +224,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.5.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.5.0-SNAPSHOT
 spec:
   replicas: 1
   selector:
@@ -238,9 +238,9 @@ spec:
       labels:
         app.kubernetes.io/name: coxswain-operator
         app.kubernetes.io/instance: coxswain
-        app.kubernetes.io/version: "0.4.0-SNAPSHOT"
+        app.kubernetes.io/version: "0.5.0-SNAPSHOT"
         app.kubernetes.io/managed-by: Helm
-        helm.sh/chart: coxswain-0.4.0-SNAPSHOT
+        helm.sh/chart: coxswain-0.5.0-SNAPSHOT
     spec:
       serviceAccountName: coxswain
       # The operator needs up to 8 seconds to finish its reconciles and release its Lease.
@@ -254,7 +254,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: coxswain/operator:0.4.0-SNAPSHOT
+          image: coxswain/operator:0.5.0-SNAPSHOT
           imagePullPolicy: IfNotPresent
           env:
             - name: POD_NAME
@@ -275,7 +275,7 @@ spec:
             - name: COXSWAIN_STORE_IMAGE
               value: "coxswain/store-node"
             - name: COXSWAIN_STORE_VERSION
-              value: "0.4.0-SNAPSHOT"
+              value: "0.5.0-SNAPSHOT"
             - name: COXSWAIN_USER_IDS
               value: "auto"
           ports:

@@ -22,7 +22,10 @@ public record Release(int major, int minor) implements Comparable<Release> {
   /// Maps each release that may skip minor releases to the newest release that it can upgrade to
   /// directly.
   private static final Map<Release, Release> SKIPS =
-      Map.of(new Release(0, 1), new Release(0, 4), new Release(0, 2), new Release(0, 4));
+      Map.of(
+          new Release(0, 1), new Release(0, 5),
+          new Release(0, 2), new Release(0, 5),
+          new Release(0, 3), new Release(0, 5));
 
   /// The release of a version such as `0.3.1` or `v0.3`; empty if the text is no version.
   public static Optional<Release> parse(@Nullable String version) {

@@ -47,14 +47,14 @@ class SiteSkewTest {
                     Optional.empty(), remote.answers(), Optional.empty(), false, Optional.empty()));
     var update =
         VersionStatusBuilder.builder()
-            .current("0.4.0")
-            .target("0.5.0")
-            .image("store:0.5.0")
+            .current("0.5.0")
+            .target("0.6.0")
+            .image("store:0.6.0")
             .build();
 
     assertThat(VersionGuard.refusalReason(view.withSites(SitesView.NONE), update)).isEmpty();
     assertThat(VersionGuard.refusalReason(view, update).orElseThrow())
-        .startsWith("cannot update to 0.5.0 while config-0 in another site runs 0.1.0");
+        .startsWith("cannot update to 0.6.0 while config-0 in another site runs 0.1.0");
   }
 
   private static Release release(String version) {

@@ -300,9 +300,9 @@ class RollByOneTest {
 
   @Test
   void aRefusedVersionChangesNothingAndAnEmptyOneKeepsTheLast() {
-    cluster.version = "0.5.0";
+    cluster.version = "0.6.0";
     assertThat(world.decide().conditionReason()).isEqualTo(Reason.VERSION_REFUSED);
-    assertThat(says()).contains("starting with 0.4");
+    assertThat(says()).contains("starting with 0.5");
     cluster.version = "1.1.0";
     assertThat(world.decide().conditionReason()).isEqualTo(Reason.VERSION_REFUSED);
     cluster.version = "0.0.9";

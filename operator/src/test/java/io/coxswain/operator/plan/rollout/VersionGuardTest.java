@@ -47,9 +47,12 @@ class VersionGuardTest {
           0.1.0      | 0.4.0          | updating
           0.2.0      | 0.4.0          | updating
           0.3.0      | 0.4.0          | updating
-          0.2.0      | 0.5.0          | starting with 0.4
+          0.3.0      | 0.5.0          | updating
+          0.5.0      | 0.4.0          | updating
+          0.5.0      | 0.3.0          | feature level 3; set spec.version back to 0.5.0
+          0.2.0      | 0.6.0          | starting with 0.5
           0.4.0      | 0.2.0          | feature level 3; set spec.version back to 0.4.0
-          0.3.0      | 1.1.0          | starting with 0.4
+          0.3.0      | 1.1.0          | starting with 0.5
           0.3.0      | 2.0.0          | cannot upgrade
           0.2.0      | 0.1.0          | may not be able to read the data
           0.6.0      | 0.4.0          | roll back one minor version at a time
@@ -66,7 +69,7 @@ class VersionGuardTest {
           """
           0.3.0 | 0.2.0       | set spec.image.tag back to 0.3.0
           0.3.0 | v0.2        | set spec.image.tag back to 0.3.0
-          0.3.0 | 0.5.0-arm64 | cannot upgrade
+          0.3.0 | 0.6.0-arm64 | cannot upgrade
           0.2.0 | 0.3.1       | updating
           0.3.0 | nightly     | updating
           0.3.0 | 2026.12.01  | updating
@@ -100,7 +103,7 @@ class VersionGuardTest {
   @ParameterizedTest
   @CsvSource({"0.3.0, updating", "0.2.0, updating", "0.1.0, may not be able to read the data"})
   void anUpgradeThatSkippedAReleaseIsRolledBackAtLevelOne(String to, String response) {
-    assertThat(responseTo(upgradedTo("0.4.0"), to)).contains(response);
+    assertThat(responseTo(upgradedTo("0.5.0"), to)).contains(response);
   }
 
   @Test
@@ -163,13 +166,13 @@ class VersionGuardTest {
 
   @Test
   void noMemberSkipsAReleaseAfterAnUnfinishedRollback() {
-    UpgradeScenario scenario = upgradedTo("0.4.0");
+    UpgradeScenario scenario = upgradedTo("0.5.0");
     scenario.cluster.update = UpdateSpecBuilder.builder().type(UpdateSpec.Type.ON_DELETE).build();
     scenario.cluster.version = "0.2.0";
     scenario.run(3);
     scenario.cluster.deletePod("config-2");
     scenario.run(3);
-    assertThat(responseTo(scenario, "0.5.0")).contains("cannot upgrade from 0.2 to 0.5.0");
+    assertThat(responseTo(scenario, "0.6.0")).contains("cannot upgrade from 0.2 to 0.6.0");
   }
 
   @Test
