@@ -12,9 +12,10 @@ import select
 import socket
 import struct
 import subprocess
+import sys
 import threading
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 
 import faults
@@ -54,6 +55,25 @@ def repeated(step: Callable[[threading.Event], object]) -> Iterator[None]:
         finally:
             over.set()
             running.result()
+
+
+@contextlib.contextmanager
+def concurrently(contexts: Iterable[contextlib.AbstractContextManager[object]]) -> Iterator[None]:
+    """Enters all contexts at the same time, and later exits them at the same time."""
+    stacks = {contextlib.ExitStack(): context for context in contexts}
+
+    def on_all(step: Callable[[contextlib.ExitStack], object]) -> None:
+        with ThreadPoolExecutor(len(stacks)) as pool:
+            list(pool.map(step, stacks))
+
+    try:
+        on_all(lambda stack: stack.enter_context(stacks[stack]))
+        yield
+    except BaseException:
+        failure = sys.exc_info()
+        on_all(lambda stack: stack.__exit__(*failure))
+        raise
+    on_all(contextlib.ExitStack.close)
 
 
 class DelayLine:

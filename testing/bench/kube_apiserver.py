@@ -17,14 +17,14 @@ STARTUP_SECONDS_MAX = 180
 
 
 class ApiServer:
-    def __init__(self, cluster: Cluster, programs: pathlib.Path, *flags: str) -> None:
+    def __init__(self, cluster: Cluster, programs: pathlib.Path, *flags: str, urls: str | None = None) -> None:
         self.folder, self.port = cluster.folder, free_port()
         self.took: dict[str, list[float]] = collections.defaultdict(list)
         cert, key = certificate(self.folder)
         (self.folder / "tokens").write_text("sesame,bench,bench,system:masters\n")
         self.trust = ssl.create_default_context(cafile=cert)
         self.command: list[str | pathlib.Path] = [
-            programs / "kube-apiserver", f"--etcd-servers={cluster.urls()}", "--bind-address=127.0.0.1", f"--secure-port={self.port}",
+            programs / "kube-apiserver", f"--etcd-servers={urls or cluster.urls()}", "--bind-address=127.0.0.1", f"--secure-port={self.port}",
             f"--tls-cert-file={cert}", f"--tls-private-key-file={key}", f"--token-auth-file={self.folder / 'tokens'}",
             "--service-account-issuer=bench", f"--service-account-key-file={cert}", f"--service-account-signing-key-file={key}",
             "--service-cluster-ip-range=10.0.0.0/24", "--advertise-address=192.0.2.1", "--disable-admission-plugins=ServiceAccount", *flags]

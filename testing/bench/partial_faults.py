@@ -11,12 +11,15 @@ from collections.abc import Callable, Iterator
 import faults
 from injections import delay_line
 from servers import Member
+from slow_fsync import SlowFsync
 
 LEADER, FOLLOWER = 0, 1
 DROP = "drop"
 RESET = "meta l4proto tcp reject with tcp reset"
 DROP_LARGE = "meta length gt 1400 drop"
 FAR_ROUND_TRIP_SECONDS = 0.4
+SLOW_FSYNC_SECONDS = 1.2
+SLOW_FSYNCS: dict[Member, SlowFsync] = {}  # for the members that were started with one
 
 Injection = Callable[[Member, list[Member]], contextlib.AbstractContextManager[object]]
 
@@ -80,6 +83,10 @@ def hung_disk(victim: Member, _: list[Member]) -> Iterator[None]:
         yield
 
 
+def slow_disk(victim: Member, _: list[Member]) -> contextlib.AbstractContextManager[None]:
+    return SLOW_FSYNCS[victim].delayed(SLOW_FSYNC_SECONDS)
+
+
 @contextlib.contextmanager
 def busy_cores(*_: object) -> Iterator[None]:
     with contextlib.ExitStack() as loops:
@@ -129,9 +136,13 @@ VARIANTS = {
            ("mtu-inbound", network(DROP_LARGE, outbound=False), MTU),
            ("mtu-outbound", network(DROP_LARGE, inbound=False), MTU))},
 }
+SLOW = {
+    "follower-slow-disk": Fault(FOLLOWER, slow_disk, DISK),
+    "leader-slow-disk": Fault(LEADER, slow_disk, DISK),
+}
 HEALTHY = {
     "none": Fault(LEADER, lambda *_: contextlib.nullcontext()),
     "busy-cores": Fault(LEADER, busy_cores),
     "far-apart": Fault(LEADER, far_apart),
 }
-FAULTS = BASIC | VARIANTS | HEALTHY
+FAULTS = BASIC | VARIANTS | SLOW | HEALTHY

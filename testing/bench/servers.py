@@ -60,12 +60,12 @@ def free_port():
                 return port
 
 
-def certificate(folder):
+def certificate(folder, *names):
     """Makes a certificate for loopback that is its own CA; needs openssl."""
     cert, key = folder / "server.crt", folder / "server.key"
     subprocess.run(
         ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-days", "2",
-         "-subj", "/CN=bench", "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", key, "-out", cert],
+         "-subj", "/CN=bench", "-addext", ",".join(["subjectAltName=IP:127.0.0.1", *names]), "-keyout", key, "-out", cert],
         stderr=subprocess.DEVNULL, check=True)
     return cert, key
 
@@ -116,7 +116,7 @@ class Member:
         self.client_port, self.peer_port = free_port(), free_port()
         self.process = None
         self.relay_port, self.environment, self.arguments = None, {}, []
-        self.host, self.prefix = "127.0.0.1", []
+        self.host, self.prefix, self.headers = "127.0.0.1", [], {}
 
     def peer_url(self, port=None):
         """Where the others find it: at its relay, if it has one."""
@@ -152,7 +152,7 @@ class Member:
             if body is None:
                 connection.request("GET", path)
             else:
-                connection.request("POST", path, json.dumps(body), {"Content-Type": "application/json"})
+                connection.request("POST", path, json.dumps(body), {"Content-Type": "application/json", **self.headers})
             answer = connection.getresponse()
             text = answer.read()
             if answer.status != 200:

@@ -10,6 +10,7 @@
     <maven.compiler.source>25</maven.compiler.source>
     <maven.compiler.target>25</maven.compiler.target>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <jetcd.version>0.8.7</jetcd.version>
     <junit.version>6.1.3</junit.version>
   </properties>
 
@@ -17,7 +18,7 @@
     <dependency>
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-core</artifactId>
-      <version>0.8.7</version>
+      <version>${jetcd.version}</version>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

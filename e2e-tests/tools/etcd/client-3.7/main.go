@@ -1,15 +1,18 @@
 // The Go application of testing/bench/sick-member: application PREFIX ENDPOINT...
 //
-// It uses etcd's client with its default settings until its standard input ends, and prints the records that
-// testing/bench/client_log.py describes. The families client-3.5 and client-3.6 link to this file.
+// It uses etcd's client with its default settings, as testing/bench/applications.py describes, and prints the records of
+// testing/bench/client_log.py. The families of the older clients link to this file.
 package main
 
 import (
+	"bufio"
 	"context"
+	"crypto/tls"
+	"crypto/x509"
 	"fmt"
-	"io"
 	"log"
 	"os"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -22,19 +25,42 @@ import (
 
 const (
 	interval     = 200 * time.Millisecond
-	deadline     = 3 * time.Second
 	patience     = 2 * time.Minute
 	leaseSeconds = 10
 	valueBytes   = 2048 // more than one packet
 	keys         = 32
-	lastKey      = "last"
+	rareKey      = "rare"
+	lastKey      = rareKey + "-last"
 )
 
 var (
 	prefix    = os.Args[1]
 	endpoints = os.Args[2:]
 	record    = log.New(os.Stdout, "", 0).Println
+	deadline  = seconds("DEADLINE_SECONDS")
+	catchUp   = seconds("CATCH_UP_SECONDS")
+
+	// streamRead is nil in the versions without RangeStream.
+	streamRead func(context.Context, *clientv3.Client, string) (*clientv3.GetResponse, error)
 )
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		log.Fatal(err)
+	}
+	return value
+}
+
+func seconds(variable string) time.Duration {
+	return must(time.ParseDuration(os.Getenv(variable) + "s"))
+}
+
+func withDeadline(ctx context.Context) (context.Context, context.CancelFunc) {
+	if deadline == 0 {
+		return context.WithCancel(ctx)
+	}
+	return context.WithTimeout(ctx, deadline)
+}
 
 // now reads the clock that all processes of the benchmark share.
 func now() int64 {
@@ -60,26 +86,50 @@ func retry(what string, succeeds func() bool) {
 	}
 }
 
-// connect returns once the client uses every member, so that its next streams are spread over all of them.
-func connect() *clientv3.Client {
-	client, err := clientv3.New(clientv3.Config{Endpoints: endpoints, Logger: zap.NewNop()})
-	if err != nil {
-		log.Fatal(err)
+// A connection knows the members that its round robin visits.
+type connection struct {
+	*clientv3.Client
+	members []uint64
+}
+
+// connect returns once the client uses every endpoint.
+func connect() *connection {
+	config := clientv3.Config{Endpoints: endpoints, Logger: zap.NewNop()}
+	if file := os.Getenv("CA_FILE"); file != "" {
+		config.TLS = &tls.Config{RootCAs: x509.NewCertPool()}
+		config.TLS.RootCAs.AppendCertsFromPEM(must(os.ReadFile(file)))
 	}
-	members := map[uint64]bool{}
+	if password := os.Getenv("PASSWORD"); password != "" {
+		config.Username, config.Password = "root", password
+	}
+	client := &connection{Client: must(clientv3.New(config))}
 	retry("a response from every member", func() bool {
-		ctx, cancel := context.WithTimeout(context.Background(), deadline)
-		defer cancel()
-		if response, err := client.Get(ctx, prefix); err == nil {
-			members[response.Header.MemberId] = true
+		if member := client.nextMember(); member != 0 && !slices.Contains(client.members, member) {
+			client.members = append(client.members, member)
 		}
-		return len(members) == len(endpoints)
+		return len(client.members) == len(endpoints)
 	})
 	return client
 }
 
-func put(client *clientv3.Client, key string) bool {
-	ctx, cancel := context.WithTimeout(context.Background(), deadline)
+func (client *connection) nextMember() uint64 {
+	ctx, cancel := context.WithTimeout(context.Background(), 3*time.Second)
+	defer cancel()
+	response, err := client.Get(ctx, prefix, clientv3.WithSerializable())
+	if err != nil {
+		return 0
+	}
+	return response.Header.MemberId
+}
+
+// turnTo advances the round robin, so that the streams that follow different members end up on different members. Opening
+// them in a row is not enough, because a client with a password logs in before each.
+func (client *connection) turnTo(member uint64) {
+	retry("a member's turn", func() bool { return len(client.members) == 1 || client.nextMember() == member })
+}
+
+func put(ctx context.Context, client *connection, key string) bool {
+	ctx, cancel := withDeadline(ctx)
 	defer cancel()
 	start := now()
 	response, err := client.Put(ctx, key, fmt.Sprintf("%-*d", valueBytes, start), clientv3.WithPrevKV())
@@ -91,61 +141,108 @@ func put(client *clientv3.Client, key string) bool {
 	return true
 }
 
-func get(client *clientv3.Client, key string) {
-	ctx, cancel := context.WithTimeout(context.Background(), deadline)
+func unaryRead(ctx context.Context, client *clientv3.Client, key string) (*clientv3.GetResponse, error) {
+	return client.Get(ctx, key)
+}
+
+func get(ctx context.Context, client *connection, kind, key string) {
+	ctx, cancel := withDeadline(ctx)
 	defer cancel()
+	read := unaryRead
+	if kind == "stream" {
+		read = streamRead
+	}
 	start := now()
-	response, err := client.Get(ctx, key)
+	response, err := read(ctx, client.Client, key)
 	if err != nil {
-		record("get", start, now(), key, "failed", err)
+		record(kind, start, now(), key, "failed", err)
 		return
 	}
 	var found *mvccpb.KeyValue
 	if len(response.Kvs) > 0 {
 		found = response.Kvs[0]
 	}
-	record("get", start, now(), key, response.Header.Revision, state(key, found))
+	record(kind, start, now(), key, response.Header.Revision, state(key, found))
 }
 
-// watch opens a stream for each member. Each runs until it delivers the last key.
-func watch(ctx context.Context, client *clientv3.Client, kind, watched string, running *sync.WaitGroup) {
-	for number := range endpoints {
-		name := fmt.Sprint(prefix, kind, number)
-		responses := clientv3.NewWatcher(client).Watch(ctx, watched, clientv3.WithPrefix(), clientv3.WithCreatedNotify())
-		last := <-responses
-		if !last.Created {
-			record("ended", name, last.Err())
-			continue
-		}
-		record("watch", name, watched, last.Header.Revision)
-		running.Go(func() {
-			for last = range responses {
-				for _, event := range last.Events {
-					record("event", name, now(), state(string(event.Kv.Key), event.Kv))
-					if string(event.Kv.Key) == prefix+lastKey {
-						return
-					}
-				}
-			}
-			record("ended", name, last.Err())
+// A watcher is one way to watch. A quiet one sees only the rare keys.
+type watcher struct {
+	name                                  string
+	quiet, withLeader, prevKV, progresses bool
+}
+
+var watchers = []watcher{
+	{name: "plain"},
+	{name: "with-leader", withLeader: true},
+	{name: "prev-kv", prevKV: true},
+	{name: "progress", quiet: true, progresses: true},
+	{name: "quiet", quiet: true},
+}
+
+// open opens a stream for each member. Each runs until it delivers the last key.
+func (kind watcher) open(client *connection, running *sync.WaitGroup) {
+	ctx, watched := context.Background(), prefix
+	options := []clientv3.OpOption{clientv3.WithPrefix(), clientv3.WithCreatedNotify()}
+	if kind.quiet {
+		watched += rareKey
+	}
+	if kind.withLeader {
+		ctx = clientv3.WithRequireLeader(ctx)
+	}
+	if kind.prevKV {
+		options = append(options, clientv3.WithPrevKV())
+	}
+	if kind.progresses {
+		options = append(options, clientv3.WithProgressNotify())
+	}
+	for number, member := range client.members {
+		name := fmt.Sprint(prefix, kind.name, number)
+		var responses clientv3.WatchChan
+		var created clientv3.WatchResponse
+		retry("the watch "+name, func() bool { // A member of etcd can reject a token that it has not applied yet.
+			client.turnTo(member)
+			responses = clientv3.NewWatcher(client.Client).Watch(ctx, watched, options...)
+			created = <-responses
+			return created.Created && created.Err() == nil
 		})
+		record("watch", name, watched, created.Header.Revision)
+		running.Go(func() { kind.follow(name, responses) })
 	}
 }
 
+func (kind watcher) follow(name string, responses clientv3.WatchChan) {
+	var failure error
+	for response := range responses {
+		if failure = response.Err(); failure == nil && len(response.Events) == 0 && !kind.progresses {
+			record("flaw", name, "empty-response")
+		}
+		for _, event := range response.Events {
+			record("event", name, now(), state(string(event.Kv.Key), event.Kv))
+			if kind.prevKV && event.Kv.Version > 1 && event.PrevKv == nil {
+				record("flaw", name, "no-prev-kv")
+			}
+			if string(event.Kv.Key) == prefix+lastKey {
+				return
+			}
+		}
+	}
+	record("ended", name, failure)
+}
+
 // holdLeases opens a keep-alive stream for each member.
-func holdLeases(client *clientv3.Client) {
-	var leases []clientv3.LeaseID
-	retry("the leases", func() bool {
-		if granted, err := client.Grant(context.Background(), leaseSeconds); err == nil {
-			leases = append(leases, granted.ID)
-		}
-		return len(leases) == len(endpoints)
-	})
-	for _, lease := range leases {
-		renewals, err := clientv3.NewLease(client).KeepAlive(context.Background(), lease)
-		if err != nil {
-			log.Fatal(err)
-		}
+func holdLeases(client *connection) {
+	for _, member := range client.members {
+		var lease clientv3.LeaseID
+		retry("a lease", func() bool {
+			granted, err := client.Grant(context.Background(), leaseSeconds)
+			if err == nil {
+				lease = granted.ID
+			}
+			return err == nil
+		})
+		client.turnTo(member)
+		renewals := must(clientv3.NewLease(client.Client).KeepAlive(context.Background(), lease))
+		<-renewals
 		go func() {
 			for range renewals {
 			}
@@ -155,28 +252,45 @@ func holdLeases(client *clientv3.Client) {
 }
 
 func main() {
-	writer, reader, streams := connect(), connect(), connect()
+	streams, writer, reader := connect(), connect(), connect()
+	var streamReader *connection
+	if streamRead != nil {
+		streamReader = connect()
+	}
 	var requests, watches sync.WaitGroup
-	watching, stopWatching := context.WithCancel(context.Background())
-	defer stopWatching()
-	watch(watching, streams, "plain", prefix, &watches)
-	watch(clientv3.WithRequireLeader(watching), streams, "with-leader", prefix, &watches)
-	watch(watching, streams, "quiet", prefix+lastKey, &watches)
+	for _, kind := range watchers {
+		kind.open(streams, &watches)
+	}
 	holdLeases(streams)
 
+	waiting, giveUp := context.WithCancel(context.Background())
+	defer giveUp()
 	input, endInput := context.WithCancel(context.Background())
 	go func() {
-		_, _ = io.Copy(io.Discard, os.Stdin)
+		for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
+			requests.Go(func() {
+				retry("the rare put", func() bool { return input.Err() != nil || put(waiting, writer, prefix+rareKey) })
+			})
+		}
 		endInput()
 	}()
 	ticks := time.NewTicker(interval)
 	for round := 0; input.Err() == nil; round++ {
-		requests.Go(func() { put(writer, fmt.Sprint(prefix, (round+1)%keys)) })
-		requests.Go(func() { get(reader, fmt.Sprint(prefix, round%keys)) })
+		requests.Go(func() { put(waiting, writer, fmt.Sprint(prefix, (round+1)%keys)) })
+		requests.Go(func() { get(waiting, reader, "get", fmt.Sprint(prefix, round%keys)) })
+		if streamReader != nil {
+			requests.Go(func() { get(waiting, streamReader, "stream", fmt.Sprint(prefix, round%keys)) })
+		}
 		<-ticks.C
 	}
+	time.AfterFunc(catchUp, giveUp)
 	requests.Wait()
-	retry("the last put", func() bool { return put(writer, prefix+lastKey) })
-	time.AfterFunc(patience, stopWatching)
+	retry("the last put", func() bool {
+		ctx, cancel := context.WithCancel(context.Background())
+		defer cancel()
+		time.AfterFunc(catchUp, cancel)
+		return put(ctx, writer, prefix+lastKey)
+	})
+	time.AfterFunc(catchUp, func() { os.Exit(0) }) // A watch that is still behind has a gap.
 	watches.Wait()
 }

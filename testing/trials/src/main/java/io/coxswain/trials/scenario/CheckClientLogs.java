@@ -42,7 +42,7 @@ public final class CheckClientLogs {
     String[] fields = line.split(" ", 6);
     switch (fields[0]) {
       case "put" -> addOperation(Request.put(fields[3], fields[1]), fields);
-      case "get" -> addOperation(Request.get(fields[3]), fields);
+      case "get", "stream" -> addOperation(Request.get(fields[3]), fields);
       case "watch" ->
           watches.put(
               fields[1],
@@ -56,7 +56,7 @@ public final class CheckClientLogs {
               .computeIfAbsent(fields[1], _ -> new ArrayList<>())
               .add(new WatchResponse.Events(List.of(Event.of(state(fields[3]))), false));
       case "stored" -> stored.add(Event.of(state(fields[1])));
-      case "ended", "lost" -> {}
+      case "ended", "flaw", "lost" -> {}
       default -> throw new TrialFailed("not a record: " + line);
     }
   }

@@ -1,0 +1,1 @@
+../../etcd/client-3.7/main.go
