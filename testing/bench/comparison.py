@@ -1,0 +1,106 @@
+"""Decides whether this build lost a draw against etcd or the last release. Less is better in every measure."""
+
+import collections
+import dataclasses
+import math
+from collections.abc import Callable, Mapping, Sequence
+from typing import NamedTuple
+
+from client_log import Figures
+from draw import Draw
+
+OURS, ETCD, RELEASE = "ours", "etcd", "release"
+SYSTEMS = (ETCD, RELEASE, OURS)
+RUNS_MAX, RUNS_FOR_A_LOSS = 3, 2
+STANDARD_ERRORS = 3
+LAG_FACTOR, LAG_MARGIN_SECONDS = 1.5, 4
+REQUESTS = {"put": "failed puts", "get": "failed reads", "stream": "failed RangeStream reads"}
+WATCH_LAG, QUIET_WATCH_LAG = "watch lag, s", "lag of quiet watches without progress, s"
+
+
+class Value(NamedTuple):
+    amount: float
+    out_of: int = 0  # the number of requests, if the amount counts failed ones
+
+    def __str__(self) -> str:
+        return f"{round(self.amount, 1):g}" + (f" of {self.out_of}" if self.out_of else "")
+
+
+Outcome = Mapping[str, Mapping[str, Value]]  # by client and measure
+Run = Mapping[str, Outcome]  # by system
+
+
+@dataclasses.dataclass(frozen=True, order=True)
+class Deficit:
+    """A measure in which a client did worse on this build."""
+
+    client: str
+    measure: str
+    against: str
+
+
+# The reason for each intended loss, and the deficits that it covers.
+INTENDED: dict[str, Callable[[Draw, Deficit], bool]] = {
+    "a quiet watcher that did not ask for progress may stay on a sick member, as on etcd":
+        lambda _, deficit: deficit.measure == QUIET_WATCH_LAG and deficit.against == RELEASE,
+    "a JVM cannot work with 1 % of a core":
+        lambda draw, deficit: (draw.fault.kind, draw.fault.strength) == ("cpu-quota", 1) and deficit.against == ETCD,
+    "members of the last release keep its losses against etcd":
+        lambda draw, deficit: bool(draw.released) and deficit.against == ETCD,
+}
+
+
+def measures(figures: Figures, repeated_writes: int, repeated_during_fault: int) -> dict[str, Value]:
+    """The writes that are repeated during the fault are all that a client sees if the member never recovers."""
+    return {
+        **{REQUESTS[kind]: Value(figures.failed[kind], count) for kind, count in figures.sent.items()},
+        WATCH_LAG: Value(figures.watch_lag or 0),
+        QUIET_WATCH_LAG: Value(figures.quiet_watch_lag or 0),
+        "ended or silent watches": Value(figures.ended_watches + figures.silent_watches),
+        "repeated events": Value(figures.duplicates),
+        "empty watch responses": Value(figures.flaws["empty-response"]),
+        "events without prev_kv": Value(figures.flaws["no-prev-kv"]),
+        "lost leases": Value(figures.lost_leases),
+        "repeated writes": Value(repeated_writes),
+        "writes repeated during the fault": Value(repeated_during_fault),
+    }
+
+
+def is_worse(measure: str, ours: Value, other: Value) -> bool:
+    """Whether the difference is more than chance. Shares get a two-proportion z-test. Lags and counts come in bursts, so they get a factor."""
+    if ours.out_of and other.out_of:
+        pooled = (ours.amount + other.amount) / (ours.out_of + other.out_of)
+        standard_error = math.sqrt(pooled * (1 - pooled) * (1 / ours.out_of + 1 / other.out_of))
+        return ours.amount / ours.out_of - other.amount / other.out_of > STANDARD_ERRORS * standard_error
+    if measure in (WATCH_LAG, QUIET_WATCH_LAG):
+        return ours.amount > LAG_FACTOR * other.amount + LAG_MARGIN_SECONDS
+    return ours.amount > 2 * other.amount
+
+
+def deficits(run: Run) -> set[Deficit]:
+    return {Deficit(client, measure, system)
+            for system in run.keys() - {OURS} for client, values in run[OURS].items() for measure, value in values.items()
+            if measure in run[system][client] and is_worse(measure, value, run[system][client][measure])}
+
+
+def intention(draw: Draw, deficit: Deficit) -> str | None:
+    return next((reason for reason, covers in INTENDED.items() if covers(draw, deficit)), None)
+
+
+def unintended(draw: Draw, runs: Sequence[Run]) -> collections.Counter[Deficit]:
+    """The number of runs in which each deficit appeared."""
+    return collections.Counter(deficit for run in runs for deficit in deficits(run) if not intention(draw, deficit))
+
+
+def losses(draw: Draw, runs: Sequence[Run]) -> list[Deficit]:
+    return sorted(deficit for deficit, count in unintended(draw, runs).items() if count >= RUNS_FOR_A_LOSS)
+
+
+def next_systems(draw: Draw, runs: Sequence[Run]) -> list[str]:
+    """The systems of the next run, or none once the draw is decided."""
+    if not runs:
+        return list(SYSTEMS)
+    rivals = {deficit.against for deficit in unintended(draw, runs)}
+    if not rivals or len(runs) == RUNS_MAX or losses(draw, runs):
+        return []
+    return [*sorted(rivals), OURS]

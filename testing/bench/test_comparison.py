@@ -1,0 +1,114 @@
+import dataclasses
+import unittest
+
+from client_log import ClientLog, repeated_writes
+from comparison import (
+    ETCD,
+    OURS,
+    QUIET_WATCH_LAG,
+    RELEASE,
+    WATCH_LAG,
+    Deficit,
+    Value,
+    deficits,
+    is_worse,
+    losses,
+    measures,
+    next_systems,
+)
+from draw import Episode, Fault, draw
+
+CUT = Fault("cut", None, "steady", (Episode(0, 20, (1,)),), None)
+DRAW = dataclasses.replace(draw(1), fault=CUT, released=())
+LEASES = "lost leases"
+
+
+def run(measure=LEASES, **amounts):
+    return {system: {"client": {measure: Value(amount)}} for system, amount in amounts.items()}
+
+
+EVEN, WORSE = run(ours=0, etcd=0, release=0), run(ours=3, etcd=0, release=3)
+
+
+class ChanceTest(unittest.TestCase):
+    def test_a_share_of_failed_requests_must_differ_by_more_than_chance(self):
+        for ours, other, expected in ((0, 0, False), (100, 100, False), (5, 0, False), (12, 0, True), (45, 33, False), (66, 33, True), (0, 33, False)):
+            self.assertEqual(is_worse("failed puts", Value(ours, 100), Value(other, 100)), expected, (ours, other))
+
+    def test_shares_are_compared_and_not_counts(self):
+        self.assertFalse(is_worse("failed puts", Value(50, 200), Value(10, 40)))
+
+    def test_a_count_is_worse_from_the_first_or_beyond_twice_as_many(self):
+        for ours, other, expected in ((0, 0, False), (1, 0, True), (2, 1, False), (3, 1, True)):
+            self.assertEqual(is_worse(LEASES, Value(ours), Value(other)), expected, (ours, other))
+
+    def test_a_lag_has_a_margin(self):
+        for ours, other, expected in ((3, 0.1, False), (6, 0.1, True), (22, 18, False), (20, 2, True)):
+            self.assertEqual(is_worse(WATCH_LAG, Value(ours), Value(other)), expected, (ours, other))
+
+
+class VerdictTest(unittest.TestCase):
+    def test_either_rival_counts(self):
+        self.assertEqual(deficits(WORSE), {Deficit("client", LEASES, ETCD)})
+        self.assertEqual(deficits(run(ours=1, etcd=3, release=0)), {Deficit("client", LEASES, RELEASE)})
+
+    def test_a_draw_that_looks_even_runs_once(self):
+        self.assertCountEqual(next_systems(DRAW, []), [ETCD, RELEASE, OURS])
+        self.assertEqual(next_systems(DRAW, [EVEN]), [])
+
+    def test_a_deficit_is_repeated_with_its_rival_until_it_is_decided(self):
+        self.assertEqual(next_systems(DRAW, [WORSE]), [ETCD, OURS])
+        self.assertEqual(next_systems(DRAW, [WORSE, EVEN]), [ETCD, OURS])
+        self.assertEqual(next_systems(DRAW, [WORSE, WORSE]), [])
+        self.assertEqual(next_systems(DRAW, [WORSE, EVEN, EVEN]), [])
+
+    def test_a_loss_is_the_same_deficit_in_two_runs(self):
+        self.assertEqual(losses(DRAW, [WORSE, EVEN, WORSE]), [Deficit("client", LEASES, ETCD)])
+        self.assertEqual(losses(DRAW, [WORSE, EVEN, EVEN]), [])
+        self.assertEqual(losses(DRAW, [WORSE, run("repeated events", ours=1, etcd=0), EVEN]), [])
+
+    def test_a_quiet_watcher_may_lag_behind_the_release_but_not_behind_etcd(self):
+        self.assertEqual(next_systems(DRAW, [run(QUIET_WATCH_LAG, ours=10, etcd=10, release=0)]), [])
+        self.assertEqual(losses(DRAW, 2 * [run(QUIET_WATCH_LAG, ours=10, etcd=0, release=0)]), [Deficit("client", QUIET_WATCH_LAG, ETCD)])
+        self.assertEqual(losses(DRAW, 2 * [run(WATCH_LAG, ours=10, etcd=10, release=0)]), [Deficit("client", WATCH_LAG, RELEASE)])
+
+    def test_a_mixed_cluster_and_the_smallest_quota_lose_only_against_the_release(self):
+        def with_quota(percent):
+            return dataclasses.replace(DRAW, fault=dataclasses.replace(CUT, kind="cpu-quota", strength=percent))
+        runs = 2 * [run(ours=1, etcd=0, release=0)]
+        for drawn, rivals in ((dataclasses.replace(DRAW, released=(0,)), [RELEASE]), (with_quota(1), [RELEASE]), (with_quota(3), [ETCD, RELEASE])):
+            self.assertEqual([loss.against for loss in losses(drawn, runs)], rivals)
+
+
+class MeasuresTest(unittest.TestCase):
+    LOG = """watch p/plain0 p/ 5
+watch p/plain1 p/ 5
+watch p/plain2 p/ 5
+watch p/quiet0 p/rare 5
+put 500000000 600000000 p/1 failed before the fault
+put 1000000000 2000000000 p/1 6 p/1,,0,0,0
+put 2000000000 3000000000 p/rare 7 p/rare,,0,0,0
+put 3000000000 4000000000 p/2 failed timeout
+get 3000000000 4000000000 p/1 7 p/1,1,6,6,1
+stream 3000000000 4000000000 p/1 failed unavailable
+event p/plain0 1000000000 p/0,1,5,5,1
+event p/plain0 4000000000 p/1,1,6,6,1
+event p/plain0 4000000000 p/rare,2,7,7,1
+event p/plain0 5000000000 p/rare,2,7,7,1
+event p/plain1 2000000000 p/1,1,6,6,1
+event p/quiet0 12000000000 p/rare,2,7,7,1
+flaw p/quiet0 empty-response
+ended p/plain2 compacted
+lost 12
+"""
+
+    def test_a_log_gives_every_measure(self):
+        self.assertEqual(measures(ClientLog(self.LOG).figures(1, 10), 4, 3), {
+            "failed puts": Value(1, 3), "failed reads": Value(0, 1), "failed RangeStream reads": Value(1, 1), WATCH_LAG: Value(2), QUIET_WATCH_LAG: Value(9),
+            "ended or silent watches": Value(2), "repeated events": Value(2), "empty watch responses": Value(1), "events without prev_kv": Value(0),
+            LEASES: Value(1), "repeated writes": Value(4), "writes repeated during the fault": Value(3)})
+
+    def test_a_write_is_repeated_if_its_value_is_stored_again(self):
+        stored = ["p/1,100,2,2,1", "p/1,200,2,3,2", "p/1,100,2,4,3", "q/1,300,5,5,1", "q/1,300,5,6,2", "p/2,,7,7,1", "p/2,,7,8,2"]
+        log = "".join(f"stored {state}\n" for state in stored)
+        self.assertEqual([repeated_writes(log, "p/"), repeated_writes(log, "p/", through=4), repeated_writes(log, "p/", through=3)], [1, 1, 0])
