@@ -1,8 +1,9 @@
 """The applications of `sick-member`. Each runs for the length of a `with` block, and writes the records of client_log.py.
 
-Most are programs with the arguments PREFIX ENDPOINT... They put and read five times a second, watch, and hold leases, until their input ends.
+Most are programs with the arguments PREFIX ENDPOINT... They put and read at a fixed rate, watch, and hold leases, until their input ends.
 For each line of input, those with quiet watches put a key that these see. They read these variables:
 
+    INTERVAL_MILLIS     between two puts, and between two reads
     DEADLINE_SECONDS    of each request; 0 is none
     CATCH_UP_SECONDS    how long open requests, and then the watches, may take after the input has ended
     FIRST_MEMBER_ID     the member behind the first endpoint
@@ -48,12 +49,13 @@ class Session:
     log: pathlib.Path
     deadline: int  # seconds; 0: none
     catch_up: int  # seconds
+    interval_millis: int = 200
     password: str | None = None
     inputs: list[int] = dataclasses.field(default_factory=list)  # the file descriptor of a program's input, while it runs
 
     def variables(self) -> dict[str, str]:
-        settings = {"DEADLINE_SECONDS": self.deadline, "CATCH_UP_SECONDS": self.catch_up, "FIRST_MEMBER_ID": status(self.first, "member_id"),
-                    "CA_FILE": self.ca_file(), "PASSWORD": self.password}
+        settings = {"INTERVAL_MILLIS": self.interval_millis, "DEADLINE_SECONDS": self.deadline, "CATCH_UP_SECONDS": self.catch_up,
+                    "FIRST_MEMBER_ID": status(self.first, "member_id"), "CA_FILE": self.ca_file(), "PASSWORD": self.password}
         inherited = {name: value for name, value in os.environ.items() if name not in settings}
         return inherited | {name: str(value) for name, value in settings.items() if value is not None}
 
@@ -168,7 +170,7 @@ def kube_apiserver(programs: pathlib.Path, session: Session) -> Iterator[None]:
         name = f"c{number % CONFIG_MAPS}"
         calls.append(pool.submit(session.request, "put", lambda: call("PATCH", name, {"data": {"round": f"{number:2048}"}})))
         calls.append(pool.submit(session.request, "get", lambda: call("GET", name)))
-        over.wait(0.2)
+        over.wait(session.interval_millis / 1000)
 
     with ThreadPoolExecutor(512) as pool, server.running():
         revisions = [call("POST", "", {"metadata": {"name": f"c{number}"}}, PATIENCE_SECONDS) for number in range(CONFIG_MAPS)]

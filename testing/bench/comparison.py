@@ -16,6 +16,7 @@ STANDARD_ERRORS = 3
 LAG_FACTOR, LAG_MARGIN_SECONDS = 1.5, 4
 REQUESTS = {"put": "failed puts", "get": "failed reads", "stream": "failed RangeStream reads"}
 WATCH_LAG, QUIET_WATCH_LAG = "watch lag, s", "lag of quiet watches without progress, s"
+LOST_LEASES = "lost leases"
 
 
 class Value(NamedTuple):
@@ -60,10 +61,15 @@ def measures(figures: Figures, repeated_writes: int, repeated_during_fault: int)
         "repeated events": Value(figures.duplicates),
         "empty watch responses": Value(figures.flaws["empty-response"]),
         "events without prev_kv": Value(figures.flaws["no-prev-kv"]),
-        "lost leases": Value(figures.lost_leases),
+        LOST_LEASES: Value(figures.lost_leases),
         "repeated writes": Value(repeated_writes),
         "writes repeated during the fault": Value(repeated_during_fault),
     }
+
+
+def with_total(outcome: Outcome) -> Outcome:
+    """A fault that costs leases in every run may take those of other clients each time."""
+    return {**outcome, "all clients": {LOST_LEASES: Value(sum(values[LOST_LEASES].amount for values in outcome.values()))}}
 
 
 def is_worse(measure: str, ours: Value, other: Value) -> bool:

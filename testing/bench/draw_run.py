@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator, Mapping
 
 from applications import Application, Session
 from client_log import ClientLog, repeated_writes
-from comparison import ETCD, OURS, RELEASE, Outcome, measures
+from comparison import ETCD, OURS, RELEASE, Outcome, measures, with_total
 from draw import FAULT_SECONDS, Client, Draw
 from draw_faults import Injector
 from injections import concurrently, repeated
@@ -30,6 +30,7 @@ from store_history import StoreHistory
 
 PASSWORD = "sesame"
 TUNED = ["--heartbeat-interval=50", "--election-timeout=300", "--tempo=observe"]
+INTERVAL_MILLIS = 330  # Two cores must carry the clients of three clusters.
 WARM_UP_SECONDS = 2
 AFTERMATH_SECONDS = 3  # Requests count for this long after the fault.
 CATCH_UP_SECONDS = 12  # More than gRPC's reconnect backoff after the longest fault.
@@ -56,7 +57,7 @@ class DrawRun:
             urls = ([parts.enter_context(readiness_proxy(self.cluster, members, self.logs / f"{client.name}-proxy.log"))] if client.has_proxy
                     else [member.client_url() for member in members])
             session = Session(client.name, self.cluster, members[0], urls, self.logs / f"{client.name}.log", client.deadline, CATCH_UP_SECONDS,
-                              PASSWORD if self.draw.has_password else None)
+                              INTERVAL_MILLIS, PASSWORD if self.draw.has_password else None)
             self.sessions.append(session)
             session.log.touch()
             with self.programs.applications[client.library](session):
@@ -93,6 +94,7 @@ class DrawRun:
         settle(self.cluster)
         if self.draw.has_password:
             require_password(self.cluster, PASSWORD)
+        await_others()
         with concurrently(map(self.running, self.draw.clients)), Injector(self.draw.fault, self.cluster.members).prepared() as injector:
             await_others()
             if self.draw.compactions != "never":
@@ -108,7 +110,7 @@ class DrawRun:
             wait_for("the members to recover", lambda: all(map(serves, self.cluster.members)))
         self.history.read(first)
         (self.logs / "times.txt").write_text(f"The fault lasted from {began:.3f} to {ended:.3f}, on the clock of the clients' logs.\n")
-        return self.outcome(began, ended)
+        return with_total(self.outcome(began, ended))
 
     def outcome(self, began: float, ended: float) -> Outcome:
         stored = self.history.log.read_text()

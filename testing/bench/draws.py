@@ -50,6 +50,7 @@ def isolate() -> None:
     if ctypes.CDLL(None, use_errno=True).unshare(CLONE_NEWNS | CLONE_NEWNET):
         raise OSError(ctypes.get_errno(), "the namespaces could not be created")
     subprocess.run(["mount", "--make-rprivate", "/"], check=True)
+    os.setsid()  # A kernel that schedules by session then gives each system the same share of CPU.
     os.environ["COXSWAIN_OWN_NETWORK"] = "1"
     os.environ["no_proxy"] = os.environ["no_grpc_proxy"] = "*"
 
@@ -123,6 +124,8 @@ def run_draws(options: argparse.Namespace, logs: pathlib.Path) -> int:
         return 0
     launchers = {ETCD: binary("etcd"), RELEASE: options.release_launcher or released_launcher(), OURS: options.launcher or binary("ours")}
     programs = Programs(launchers, {library: CLIENTS[library].install() for library in {client.library for drawn in draws for client in drawn.clients}})
+    # In a member's first minute, the optimizing compiler and its profiling would take more CPU than the requests.
+    os.environ.setdefault("COXSWAIN_STORE_JAVA_OPTS", "-XX:TieredStopAtLevel=1")
     at_once = options.side_by_side or (len(SYSTEMS) if len(os.sched_getaffinity(0)) > 1 else 1)
     print(f"Logs: {logs}")
     seeds = collections.defaultdict(list)

@@ -17,7 +17,7 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
-INTERVAL_SECONDS = 0.2
+INTERVAL_SECONDS = int(os.environ["INTERVAL_MILLIS"]) / 1000
 LEASE_SECONDS = 10
 VALUE_BYTES = 2048
 KEYS = 32

@@ -15,6 +15,7 @@ from comparison import (
     losses,
     measures,
     next_systems,
+    with_total,
 )
 from draw import Episode, Fault, draw
 
@@ -66,6 +67,12 @@ class VerdictTest(unittest.TestCase):
         self.assertEqual(losses(DRAW, [WORSE, EVEN, WORSE]), [Deficit("client", LEASES, ETCD)])
         self.assertEqual(losses(DRAW, [WORSE, EVEN, EVEN]), [])
         self.assertEqual(losses(DRAW, [WORSE, run("repeated events", ours=1, etcd=0), EVEN]), [])
+
+    def test_leases_that_different_clients_lose_are_one_loss(self):
+        def leases(first, second):
+            return with_total({"first": {LEASES: Value(first)}, "second": {LEASES: Value(second)}})
+        runs = [{OURS: leases(1, 0), ETCD: leases(0, 0)}, {OURS: leases(0, 1), ETCD: leases(0, 0)}]
+        self.assertEqual(losses(DRAW, runs), [Deficit("all clients", LEASES, ETCD)])
 
     def test_a_quiet_watcher_may_lag_behind_the_release_but_not_behind_etcd(self):
         self.assertEqual(next_systems(DRAW, [run(QUIET_WATCH_LAG, ours=10, etcd=10, release=0)]), [])

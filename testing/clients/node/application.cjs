@@ -7,7 +7,7 @@ const { createInterface } = require('node:readline');
 const { setTimeout: sleep } = require('node:timers/promises');
 const { Etcd3 } = require('etcd3');
 
-const INTERVAL_MILLIS = 200;
+const INTERVAL_MILLIS = Number(process.env.INTERVAL_MILLIS);
 const LEASE_SECONDS = 10;
 const VALUE_BYTES = 2048;
 const KEYS = 32;

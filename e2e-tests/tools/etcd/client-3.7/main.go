@@ -24,7 +24,7 @@ import (
 )
 
 const (
-	interval     = 200 * time.Millisecond
+	retryPause   = 20 * time.Millisecond
 	patience     = 2 * time.Minute
 	leaseSeconds = 10
 	valueBytes   = 2048 // more than one packet
@@ -37,8 +37,9 @@ var (
 	prefix    = os.Args[1]
 	endpoints = os.Args[2:]
 	record    = log.New(os.Stdout, "", 0).Println
-	deadline  = seconds("DEADLINE_SECONDS")
-	catchUp   = seconds("CATCH_UP_SECONDS")
+	interval  = duration("INTERVAL_MILLIS", "ms")
+	deadline  = duration("DEADLINE_SECONDS", "s")
+	catchUp   = duration("CATCH_UP_SECONDS", "s")
 
 	// streamRead is nil in the versions without RangeStream.
 	streamRead func(context.Context, *clientv3.Client, string) (*clientv3.GetResponse, error)
@@ -51,8 +52,8 @@ func must[T any](value T, err error) T {
 	return value
 }
 
-func seconds(variable string) time.Duration {
-	return must(time.ParseDuration(os.Getenv(variable) + "s"))
+func duration(variable, unit string) time.Duration {
+	return must(time.ParseDuration(os.Getenv(variable) + unit))
 }
 
 func withDeadline(ctx context.Context) (context.Context, context.CancelFunc) {
@@ -79,7 +80,7 @@ func state(key string, kv *mvccpb.KeyValue) string {
 }
 
 func retry(what string, succeeds func() bool) {
-	for end := time.Now().Add(patience); !succeeds(); time.Sleep(interval / 10) {
+	for end := time.Now().Add(patience); !succeeds(); time.Sleep(retryPause) {
 		if time.Now().After(end) {
 			log.Fatalf("waited %s for %s", patience, what)
 		}

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 /// The jetcd application of `testing/bench/sick-member`, with the arguments `PREFIX ENDPOINT...`. It uses the default settings, as
 /// `testing/bench/applications.py` describes, and prints the records of `testing/bench/client_log.py`. It also runs with jetcd 0.7.7.
 public final class Application {
-  private static final int INTERVAL_MILLIS = 200;
+  private static final int INTERVAL_MILLIS = Integer.parseInt(System.getenv("INTERVAL_MILLIS"));
   private static final int DEADLINE_SECONDS = Integer.parseInt(System.getenv("DEADLINE_SECONDS"));
   private static final int CATCH_UP_SECONDS = Integer.parseInt(System.getenv("CATCH_UP_SECONDS"));
   private static final int LEASE_SECONDS = 10;
