@@ -16,7 +16,7 @@ STANDARD_ERRORS = 3
 LAG_FACTOR, LAG_MARGIN_SECONDS = 1.5, 4
 REQUESTS = {"put": "failed puts", "get": "failed reads", "stream": "failed RangeStream reads"}
 WATCH_LAG, QUIET_WATCH_LAG = "watch lag, s", "lag of quiet watches without progress, s"
-LOST_LEASES = "lost leases"
+LOST_LEASES, ALL_CLIENTS = "lost leases", "all clients"
 
 
 class Value(NamedTuple):
@@ -67,9 +67,13 @@ def measures(figures: Figures, repeated_writes: int, repeated_during_fault: int)
     }
 
 
+def lost_leases(outcome: Outcome) -> float:
+    return sum(values[LOST_LEASES].amount for client, values in outcome.items() if client != ALL_CLIENTS)
+
+
 def with_total(outcome: Outcome) -> Outcome:
     """A fault that costs leases in every run may take those of other clients each time."""
-    return {**outcome, "all clients": {LOST_LEASES: Value(sum(values[LOST_LEASES].amount for values in outcome.values()))}}
+    return {**outcome, ALL_CLIENTS: {LOST_LEASES: Value(lost_leases(outcome))}}
 
 
 def is_worse(measure: str, ours: Value, other: Value) -> bool:
@@ -84,9 +88,11 @@ def is_worse(measure: str, ours: Value, other: Value) -> bool:
 
 
 def deficits(run: Run) -> set[Deficit]:
-    return {Deficit(client, measure, system)
-            for system in run.keys() - {OURS} for client, values in run[OURS].items() for measure, value in values.items()
-            if measure in run[system][client] and is_worse(measure, value, run[system][client][measure])}
+    found = {Deficit(client, measure, system)
+             for system in run.keys() - {OURS} for client, values in run[OURS].items() for measure, value in values.items()
+             if measure in run[system][client] and is_worse(measure, value, run[system][client][measure])}
+    # Where both systems lose leases, it is chance whose they are.
+    return {deficit for deficit in found if deficit.measure != LOST_LEASES or lost_leases(run[OURS]) > lost_leases(run[deficit.against])}
 
 
 def intention(draw: Draw, deficit: Deficit) -> str | None:

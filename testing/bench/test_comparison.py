@@ -28,6 +28,10 @@ def run(measure=LEASES, **amounts):
     return {system: {"client": {measure: Value(amount)}} for system, amount in amounts.items()}
 
 
+def leases(first, second):
+    return with_total({"first": {LEASES: Value(first)}, "second": {LEASES: Value(second)}})
+
+
 EVEN, WORSE = run(ours=0, etcd=0, release=0), run(ours=3, etcd=0, release=3)
 
 
@@ -69,10 +73,12 @@ class VerdictTest(unittest.TestCase):
         self.assertEqual(losses(DRAW, [WORSE, run("repeated events", ours=1, etcd=0), EVEN]), [])
 
     def test_leases_that_different_clients_lose_are_one_loss(self):
-        def leases(first, second):
-            return with_total({"first": {LEASES: Value(first)}, "second": {LEASES: Value(second)}})
         runs = [{OURS: leases(1, 0), ETCD: leases(0, 0)}, {OURS: leases(0, 1), ETCD: leases(0, 0)}]
         self.assertEqual(losses(DRAW, runs), [Deficit("all clients", LEASES, ETCD)])
+
+    def test_as_many_lost_leases_at_other_clients_are_no_deficit(self):
+        self.assertEqual(deficits({OURS: leases(1, 0), ETCD: leases(0, 1)}), set())
+        self.assertEqual(deficits({OURS: leases(1, 1), ETCD: leases(0, 1)}), {Deficit("first", LEASES, ETCD)})
 
     def test_a_quiet_watcher_may_lag_behind_the_release_but_not_behind_etcd(self):
         self.assertEqual(next_systems(DRAW, [run(QUIET_WATCH_LAG, ours=10, etcd=10, release=0)]), [])
