@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterator, Mapping
 from applications import Application, Session
 from client_log import ClientLog, repeated_writes
 from comparison import ETCD, OURS, RELEASE, Outcome, measures, with_total
-from draw import FAULT_SECONDS, Client, Draw
+from draw import FAULT_SECONDS, HEAVY_LIBRARIES, Client, Draw
 from draw_faults import Injector
 from injections import concurrently, repeated
 from network import Switch
@@ -95,8 +95,11 @@ class DrawRun:
         if self.draw.has_password:
             require_password(self.cluster, PASSWORD)
         await_others()
-        with concurrently(map(self.running, self.draw.clients)), Injector(self.draw.fault, self.cluster.members).prepared() as injector:
-            await_others()
+        with contextlib.ExitStack() as running:
+            for is_heavy in (True, False):  # A heavy client starts while the others use no CPU yet.
+                running.enter_context(concurrently(self.running(client) for client in self.draw.clients if (client.library in HEAVY_LIBRARIES) == is_heavy))
+                await_others()
+            injector = running.enter_context(Injector(self.draw.fault, self.cluster.members).prepared())
             if self.draw.compactions != "never":
                 self.history.read(first)
             time.sleep(WARM_UP_SECONDS)
@@ -104,17 +107,21 @@ class DrawRun:
                 wait_for("the compaction", lambda: self.history.compact(first))
             settle(self.cluster)
             await_others()
+            lost_early = {session.name: ClientLog.read(session.log).lost_leases for session in self.sessions}
             began, ended = self.afflict(injector)
             if exited := [member.name for member in self.cluster.members if process(member).poll() is not None]:
                 raise SystemExit(f"{', '.join(exited)} exited during the fault")
             wait_for("the members to recover", lambda: all(map(serves, self.cluster.members)))
         self.history.read(first)
         (self.logs / "times.txt").write_text(f"The fault lasted from {began:.3f} to {ended:.3f}, on the clock of the clients' logs.\n")
-        return with_total(self.outcome(began, ended))
+        return with_total(self.outcome(began, ended, lost_early))
 
-    def outcome(self, began: float, ended: float) -> Outcome:
+    def outcome(self, began: float, ended: float, lost_early: Mapping[str, int]) -> Outcome:
+        """Leases that were lost before the fault do not count, because starting all the processes can overload the machine."""
         stored = self.history.log.read_text()
         logs = {session.name: ClientLog.read(session.log) for session in self.sessions}
+        for name, log in logs.items():
+            log.lost_leases -= lost_early[name]
         # Patroni's log has the times of rows in place of revisions.
         revision = max(logs[client.name].revision_at(ended) for client in self.draw.clients if not client.library.startswith("patroni"))
         return {name: measures(log.figures(began, ended + AFTERMATH_SECONDS), repeated_writes(stored, f"{name}/"), repeated_writes(stored, f"{name}/", revision))

@@ -63,7 +63,7 @@ def concurrently(contexts: Iterable[contextlib.AbstractContextManager[object]]) 
     stacks = {contextlib.ExitStack(): context for context in contexts}
 
     def on_all(step: Callable[[contextlib.ExitStack], object]) -> None:
-        with ThreadPoolExecutor(len(stacks)) as pool:
+        with ThreadPoolExecutor(len(stacks) or 1) as pool:
             list(pool.map(step, stacks))
 
     try:
