@@ -192,7 +192,8 @@ def primary(binaries: pathlib.Path, version: str, session: Session) -> Iterator[
     folder = session.cluster.folder / session.name
     folder.mkdir()
     others = ", ".join(member.host for member in session.cluster.members if member is not session.first)
-    store = {"hosts": ",".join(url.partition("://")[2] for url in session.urls)}
+    # Without use_proxies, Patroni replaces its endpoints with those of all members.
+    store: dict[str, object] = {"hosts": ",".join(url.partition("://")[2] for url in session.urls), "use_proxies": len(session.urls) < len(session.cluster.members)}
     if ca_file := session.ca_file():
         store |= {"protocol": "https", "cacert": ca_file}
     if session.password:

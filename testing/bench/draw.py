@@ -32,6 +32,8 @@ HEAVY_LIBRARIES = {None: 18, "jetcd": 5, "jetcd-0.7.7": 3, "patroni": 1, "patron
 ENDPOINTS = {"one": 3, "two": 2, "all": 3, "proxy": 2}
 DEADLINES = {1: 2, 3: 3, 10: 2, 30: 1, 0: 2}
 SINGLE_ENDPOINT_LIBRARIES = ("etcd3gw", "python-etcd3")
+# Patroni 4.0.5 lists the members before it logs in, which etcd 3.7 rejects.
+LIBRARIES_WITHOUT_LOGIN = ("kube-apiserver", "patroni-4.0.5")
 
 
 @dataclasses.dataclass(frozen=True)
@@ -130,7 +132,7 @@ def draw(seed: int) -> Draw:
     is_tuned, compactions = chance.random() < 0.5, pick(chance, {"never": 2, "before": 1, "throughout": 1})
     heavy = pick(chance, HEAVY_LIBRARIES)
     has_tls = chance.random() < 0.3
-    has_password = has_tls and chance.random() < 0.7 and heavy != "kube-apiserver"  # It cannot log in.
+    has_password = has_tls and chance.random() < 0.7 and heavy not in LIBRARIES_WITHOUT_LOGIN
     libraries = ["go-3.7", *(pick(chance, LIBRARIES) for _ in range(4)), *([heavy] if heavy else [])]
     clients = tuple(draw_client(chance, number, library, size, fault.episodes[0].members[0]) for number, library in enumerate(libraries))
     return Draw(seed, fault, size, released, is_tuned, compactions, has_tls, has_password, clients)

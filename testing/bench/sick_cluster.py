@@ -9,6 +9,7 @@ import pathlib
 import ssl
 import subprocess
 import tempfile
+import threading
 import time
 import urllib.request
 from collections.abc import Callable, Iterator, Sequence
@@ -22,8 +23,15 @@ from slow_fsync import SlowFsync
 PATIENCE_SECONDS = 300
 PROBE_SECONDS = 3
 SWITCH_ADDRESS = "10.0.0.1"
+TERMINATED = threading.Event()
 
 System = str | pathlib.Path  # "etcd", "ours" or a launcher
+
+
+def terminate(*_: object) -> None:
+    """The handler of SIGTERM. It also ends the waits in other threads."""
+    TERMINATED.set()
+    raise SystemExit("terminated")
 
 
 def wait_for(what: str, holds: Callable[[], object]) -> None:
@@ -31,7 +39,8 @@ def wait_for(what: str, holds: Callable[[], object]) -> None:
     while not holds():
         if time.monotonic() > deadline:
             raise SystemExit(f"waited {PATIENCE_SECONDS} s for {what}")
-        time.sleep(0.25)
+        if TERMINATED.wait(0.25):
+            raise SystemExit("terminated")
 
 
 @functools.cache

@@ -9,6 +9,7 @@ from draw import (
     FAULTS,
     HEAVY_LIBRARIES,
     LIBRARIES,
+    LIBRARIES_WITHOUT_LOGIN,
     LINK_FAULTS,
     PATTERNS,
     SINGLE_ENDPOINT_LIBRARIES,
@@ -64,5 +65,5 @@ class DrawTest(unittest.TestCase):
     def test_no_client_gets_what_its_library_cannot_use(self):
         for drawn in DRAWS:
             for client in drawn.clients:
-                self.assertFalse(client.library == "kube-apiserver" and drawn.has_password, drawn)
+                self.assertFalse(client.library in LIBRARIES_WITHOUT_LOGIN and drawn.has_password, drawn)
                 self.assertFalse(client.library in SINGLE_ENDPOINT_LIBRARIES and not client.has_proxy and len(client.members) > 1, drawn)
