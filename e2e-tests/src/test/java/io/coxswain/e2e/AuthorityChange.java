@@ -7,7 +7,6 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -33,6 +32,7 @@ final class AuthorityChange {
       change.run();
       long deadline = System.nanoTime() + PATIENCE.toNanos();
       List<String> refused = new ArrayList<>();
+      Duration stalled = Duration.ZERO;
       long mountedNanos = System.nanoTime();
       for (int turn = 0; !isRenewed(mounted.get(), first); turn++) {
         assertThat(System.nanoTime() - deadline).as("the old authority goes in time").isNegative();
@@ -41,9 +41,20 @@ final class AuthorityChange {
           mountedNanos = System.nanoTime();
         }
         List<String> members = store.endpoints();
-        put(mounted.get(), members.get(turn % members.size())).ifPresent(refused::add);
+        String member = members.get(turn % members.size());
+        long began = System.nanoTime();
+        try {
+          mounted.get().put(member, "newcomer");
+        } catch (StatusRuntimeException failed) {
+          if (SpeedTargets.isCausedByStall(failed.getStatus())) {
+            stalled = stalled.plusNanos(System.nanoTime() - began);
+          } else {
+            refused.add("%s: %s, %s".formatted(member, failed, failed.getCause()));
+          }
+        }
       }
       assertThat(refused).isEmpty();
+      SpeedTargets.OF_THIS_RUN.noStalls("puts over new connections", stalled);
       staying.assertNoFailures(store::describe);
       assertThat(staying.stop().violations()).isEmpty();
     }
@@ -52,20 +63,5 @@ final class AuthorityChange {
   /// Whether the authority before is forgotten.
   private static boolean isRenewed(ClientCertificate now, ClientCertificate first) {
     return now.authorities().size() == 1 && !now.authorities().equals(first.authorities());
-  }
-
-  /// Why a put over a new connection was refused; empty: it was not.
-  private static Optional<String> put(ClientCertificate certificate, String member) {
-    try {
-      certificate.put(member, "newcomer");
-      return Optional.empty();
-    } catch (StatusRuntimeException refusal) {
-      if (SpeedTargets.isCausedByStall(refusal.getStatus())) {
-        SpeedTargets.OF_THIS_RUN.atMost(
-            "puts to %s that failed with %s".formatted(member, refusal), 1, 0);
-        return Optional.empty();
-      }
-      return Optional.of("%s: %s, %s".formatted(member, refusal, refusal.getCause()));
-    }
   }
 }

@@ -23,7 +23,8 @@ class BackupTest {
   private static final String LOST = "docs/runbooks/everything-lost.md";
   private static final String DELETED = "docs/runbooks/keys-deleted.md";
   private static final String EXAMPLE_TIME = "2026-12-25T04:00:00Z";
-  private static final Duration LOST_MAX = Duration.ofSeconds(10);
+  private static final Duration LOST_TARGET = Duration.ofSeconds(10);
+  private static final Duration LOST_BOUND = Duration.ofSeconds(30);
   private static final Duration OUTAGE = Duration.ofMinutes(2);
 
   private final KubernetesClient kubernetes = TestBed.connect();
@@ -56,7 +57,7 @@ class BackupTest {
   @Test
   void everythingIsLost() throws IOException {
     String before = store.awaitSettled(3).clusterId();
-    Instant last = writeTheTimeFor(LOST_MAX.plusSeconds(3));
+    Instant last = writeTheTimeFor(LOST_BOUND.plusSeconds(3));
     // Cut off first, the agent can say no goodbye.
     s3.stop();
     TestBed.type(
@@ -73,7 +74,7 @@ class BackupTest {
 
     assertThat(store.awaitSettled(3).clusterId()).isNotEqualTo(before);
     Duration lost = Duration.between(Instant.parse(value(store, "time")), last);
-    SpeedTargets.OF_THIS_RUN.atMost("writes lost with the cluster", lost, LOST_MAX);
+    SpeedTargets.OF_THIS_RUN.atMost("writes lost with the cluster", lost, LOST_TARGET, LOST_BOUND);
     store.awaitReason("BackupReady", "BackupCurrent");
   }
 
@@ -118,7 +119,8 @@ class BackupTest {
       SpeedTargets.OF_THIS_RUN.atMost(
           "age of the last restored write",
           Duration.between(restored, moment),
-          Duration.ofSeconds(3));
+          Duration.ofSeconds(3),
+          Duration.ofSeconds(20));
       Await.until("the mirrored key", StoreUnderTest.PATIENCE, () -> mirrorFrom(copy), "1"::equals);
     }
     wrongSecretsAreNamed();

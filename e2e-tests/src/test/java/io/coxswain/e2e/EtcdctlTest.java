@@ -123,7 +123,8 @@ class EtcdctlTest {
     SpeedTargets.OF_THIS_RUN.atMost(
         "median time until the status names a new leader",
         sorted.get(MOVES / 2),
-        LEADER_SEEN_WITHIN);
+        LEADER_SEEN_WITHIN,
+        LEADER_SEEN_WITHIN.multipliedBy(10));
   }
 
   /// How long status took to name the new leader.

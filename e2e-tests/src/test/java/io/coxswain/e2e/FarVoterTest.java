@@ -1,7 +1,5 @@
 package io.coxswain.e2e;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.coxswain.crd.v1alpha1.TimingStatus;
 import io.coxswain.harness.SpeedTargets;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -35,9 +33,8 @@ class FarVoterTest {
                             status.timing() != null
                                 && pods.get(2).equals(status.timing().leftOut()))
                     .timing());
-        assertThat(timing.electionMillis()).isLessThan(50_000);
         SpeedTargets.OF_THIS_RUN.atMost(
-            "election timeout without the far voter, in ms", timing.electionMillis(), 4999);
+            "election timeout without the far voter, in ms", timing.electionMillis(), 4999, 49_999);
         System.out.println(store.awaitReason("HeartbeatHealthy", "NetworkSlow"));
         String good = "--endpoints=" + store.pod(pods.get(1)).getStatus().getPodIP() + ":2379";
         try (Affliction _ = Affliction.of(leader, "relay --delay 3600000")) {

@@ -55,7 +55,8 @@ class LeaderKilledUnderLoadTest {
     SpeedTargets.OF_THIS_RUN.atMost(
         "median time until the status names a new leader",
         unseen.stream().sorted().toList().get(KILLS / 2),
-        LEADER_SEEN_WITHIN);
+        LEADER_SEEN_WITHIN,
+        LEADER_SEEN_WITHIN.multipliedBy(10));
   }
 
   /// How long a leader had served etcd's clients before status named it.

@@ -41,7 +41,7 @@ final class Load implements AutoCloseable {
   private final Function<String, ManagedChannel> connector;
   private final List<Thread> clients = new ArrayList<>();
   private final AtomicLong failures = new AtomicLong();
-  private final AtomicLong stalls = new AtomicLong();
+  private final AtomicLong stalledNanos = new AtomicLong();
   private final ConcurrentSkipListMap<Long, Long> firstAnswers = new ConcurrentSkipListMap<>();
   private volatile boolean stopped;
   private OptionalLong lastWriteNanos = OptionalLong.empty();
@@ -122,11 +122,12 @@ final class Load implements AutoCloseable {
     lastWriteNanos = OptionalLong.of(now);
   }
 
-  /// Timeouts count only against a speed target, because a slow machine causes them too.
+  /// Timeouts count against a speed target instead, because a slow machine causes them too.
   void assertNoFailures(Supplier<String> description) {
     assertThat(failures.get()).as(description).isZero();
     assertThat(history.acknowledgedWrites()).as(description).isPositive();
-    SpeedTargets.OF_THIS_RUN.atMost("calls that timed out or met an election", stalls.get(), 0);
+    SpeedTargets.OF_THIS_RUN.noStalls(
+        "calls", Duration.ofNanos(stalledNanos.get() / clients.size()));
   }
 
   /// The first answer that a client had in a term.
@@ -211,12 +212,18 @@ final class Load implements AutoCloseable {
       }
       String member = members.get(turn % members.size());
       ManagedChannel channel = connector.apply(member);
+      long began = System.nanoTime();
       try {
         while (!stopped) {
+          began = System.nanoTime();
           call.on(stub(channel));
         }
       } catch (StatusRuntimeException failed) {
-        (SpeedTargets.isCausedByStall(failed.getStatus()) ? stalls : failures).incrementAndGet();
+        if (SpeedTargets.isCausedByStall(failed.getStatus())) {
+          stalledNanos.addAndGet(System.nanoTime() - began);
+        } else {
+          failures.incrementAndGet();
+        }
         turn++;
       } finally {
         channel.shutdownNow();

@@ -149,7 +149,8 @@ class SickMemberTest {
     SpeedTargets.OF_THIS_RUN.atMost(
         "ms until " + what,
         Duration.ofNanos(System.nanoTime() - beganNanos).toMillis(),
-        1000L * seconds);
+        1000L * seconds,
+        5000L * seconds);
   }
 
   private static Optional<String> leader(StoreClusterStatus status) {

@@ -42,7 +42,8 @@ class TeamQuotaTest {
         SpeedTargets.OF_THIS_RUN.atMost(
             "time until the status reports the quota",
             Duration.between(refusedAt(kubernetes), Instant.parse(told.lastTransitionTime())),
-            TOLD_WITHIN);
+            TOLD_WITHIN,
+            TOLD_WITHIN.multipliedBy(4));
 
         TestBed.type("kubectl delete quota team");
         store.awaitSettled(3);

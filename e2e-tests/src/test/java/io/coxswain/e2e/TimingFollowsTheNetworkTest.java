@@ -47,7 +47,8 @@ class TimingFollowsTheNetworkTest {
         SpeedTargets.OF_THIS_RUN.atMost(
             "time until the timeouts rise",
             Duration.ofNanos(System.nanoTime() - began),
-            RAISED_WITHIN);
+            RAISED_WITHIN,
+            RAISED_WITHIN.multipliedBy(4));
         assertThat(after.electionMillis()).isGreaterThanOrEqualTo(10 * slow.roundTripMillis());
         // On a busy machine, stalls can decide the timeout instead of the round trip.
         assertThat(after.reason())

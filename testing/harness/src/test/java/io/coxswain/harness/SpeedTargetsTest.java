@@ -17,17 +17,35 @@ class SpeedTargetsTest {
   @Test
   void anEnforcedTargetFailsOnlyAboveItsValue() {
     SpeedTargets targets = new SpeedTargets(true, printed::add);
-    targets.atMost("failover", Duration.ofSeconds(2), Duration.ofSeconds(2));
-    assertThat(printed).containsExactly("failover, in ms: 2000 (target: at most 2000)");
-    assertThatThrownBy(() -> targets.atMost("elections", 1, 0))
+    targets.atMost("failover", Duration.ofSeconds(2), Duration.ofSeconds(2), Duration.ofSeconds(9));
+    assertThat(printed)
+        .containsExactly("failover, in ms: 2000 (target: at most 2000, bound: 9000)");
+    assertThatThrownBy(() -> targets.atMost("elections", 1, 0, 5))
         .isInstanceOf(HarnessFailure.class)
-        .hasMessageContaining("elections: 1 (target: at most 0)");
+        .hasMessageContaining("elections: 1 (target: at most 0, bound: 5)");
   }
 
   @Test
   void aMissIsPrintedIfTargetsAreNotEnforced() {
-    new SpeedTargets(false, printed::add).atMost("elections", 1, 0);
-    assertThat(printed).singleElement().asString().contains("MISSED", "elections: 1");
+    new SpeedTargets(false, printed::add).atMost("elections", 5, 0, 5);
+    assertThat(printed).singleElement().asString().contains("MISSED", "elections: 5");
+  }
+
+  @Test
+  void aBoundFailsAlsoIfTargetsAreNotEnforced() {
+    SpeedTargets targets = new SpeedTargets(false, printed::add);
+    assertThatThrownBy(() -> targets.atMost("elections", 6, 0, 5))
+        .hasMessageContainingAll("A bound was exceeded", "elections: 6");
+    assertThatThrownBy(() -> targets.noStalls("puts", Duration.ofMinutes(1)))
+        .hasMessageContainingAll("A bound was exceeded", "time in puts");
+  }
+
+  @Test
+  void theShortestStallMissesTheTarget() {
+    SpeedTargets targets = new SpeedTargets(true, printed::add);
+    targets.noStalls("puts", Duration.ZERO);
+    assertThatThrownBy(() -> targets.noStalls("puts", Duration.ofNanos(1)))
+        .hasMessageContaining("A speed target was missed");
   }
 
   @ParameterizedTest

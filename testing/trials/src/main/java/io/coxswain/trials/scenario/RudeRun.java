@@ -149,8 +149,7 @@ final class RudeRun implements AutoCloseable {
     if (others.failed() > others.stalled()) {
       throw new TrialFailed("others, who write small values, had to suffer: " + others);
     }
-    SpeedTargets.OF_THIS_RUN.atMost(
-        "small writes that timed out or met an election", others.stalled(), 0);
+    SpeedTargets.OF_THIS_RUN.noStalls("small writes", others.stalledPerClient());
     requireNoTrouble();
   }
 
@@ -192,7 +191,7 @@ final class RudeRun implements AutoCloseable {
 
   private void countElections() throws InterruptedException {
     long elections = leaderOf(members).status().getRaftTerm() - term;
-    SpeedTargets.OF_THIS_RUN.atMost(label + ": elections while all members ran", elections, 0);
+    SpeedTargets.OF_THIS_RUN.atMost(label + ": elections while all members ran", elections, 0, 10);
   }
 
   /// Small keys until memory has no room for more, then a restart with all of them, then room again.

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -27,17 +28,20 @@ public final class LatencyLoad {
   private final long begin = System.nanoTime();
   private final AtomicInteger failed = new AtomicInteger();
   private final AtomicInteger stalled = new AtomicInteger();
+  private final AtomicLong stalledNanos = new AtomicLong();
   private final AtomicReference<String> firstFailure = new AtomicReference<>("");
   private volatile boolean over;
 
   /// What it measured.
   ///
   /// @param stalled how many of the failed writes timed out or met an election
+  /// @param stalledPerClient the time that an average client spent in those writes
   /// @param firstFailure why the first failed; empty if none did
   public record Result(
       int writes,
       int failed,
       int stalled,
+      Duration stalledPerClient,
       String firstFailure,
       double perSecond,
       double p50Millis,
@@ -87,6 +91,7 @@ public final class LatencyLoad {
         failed.incrementAndGet();
         if (SpeedTargets.isCausedByStall(failure.getStatus())) {
           stalled.incrementAndGet();
+          stalledNanos.addAndGet(System.nanoTime() - start);
         }
         firstFailure.compareAndSet("", failure.getStatus().toString());
       }
@@ -109,6 +114,7 @@ public final class LatencyLoad {
         sorted.length,
         failed.get(),
         stalled.get(),
+        Duration.ofNanos(stalledNanos.get() / clients.size()),
         firstFailure.get(),
         sorted.length / seconds,
         millis(sorted, 0.5),
