@@ -4,25 +4,33 @@ import os
 import subprocess
 from pathlib import Path
 
-from selection import Change
+from selection import Change, Changes
 
-RECENT_SECONDS = 4 * 60 * 60
+# Without a revision, the changes of a day select checks, and the latest of them decide the order first.
+RECENT_HOURS = 4
+ALL_HOURS = 24
 
 
 class UnknownHistory(Exception):
     """Git cannot answer. The message says why."""
 
 
-def find_base(root: Path, revision: str | None) -> str:
-    """The commit at which HEAD left `revision`. By default, the last one four hours before HEAD."""
+def read_changes(root: Path, revision: str | None) -> Changes:
+    base, recent_base = (find_base(root, revision, hours) for hours in (ALL_HOURS, RECENT_HOURS))
+    files = _git(root, "ls-files", "-z", "--cached", "--others", "--exclude-standard").split("\0")[:-1]
+    return Changes(changes_since(root, base), changes_since(root, recent_base), files)
+
+
+def find_base(root: Path, revision: str | None, hours: int) -> str:
+    """The commit at which HEAD left `revision`. Without one, the last commit that is so many hours older than HEAD."""
     if not (root / ".git").exists():
         raise UnknownHistory("this is not a Git clone")
     if revision is not None:
         return _git(root, "merge-base", "--end-of-options", revision, "HEAD").strip()
     committed = int(_git(root, "log", "-1", "--no-show-signature", "--format=%ct"))
-    base = _git(root, "rev-list", "-1", "--first-parent", f"--min-age={committed - RECENT_SECONDS}", "HEAD").strip()
+    base = _git(root, "rev-list", "-1", "--first-parent", f"--min-age={committed - hours * 3600}", "HEAD").strip()
     if not base:
-        raise UnknownHistory("this clone has no commit that is four hours older than HEAD")
+        raise UnknownHistory(f"this clone has no commit that is {hours} hours older than HEAD")
     return base
 
 
@@ -45,6 +53,14 @@ def count_commits(root: Path) -> int:
     """0 without a history."""
     try:
         return int(_git(root, "rev-list", "--count", "HEAD"))
+    except UnknownHistory:
+        return 0
+
+
+def seed_of_commit(root: Path) -> int:
+    """The first 32 bits of HEAD's hash; 0 without a history."""
+    try:
+        return int(_git(root, "rev-parse", "HEAD")[:8], 16)
     except UnknownHistory:
         return 0
 

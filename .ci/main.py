@@ -9,7 +9,7 @@ from pathlib import Path
 import history
 import selection
 from runner import Runner
-from selection import BUDGET_SECONDS, Change, Choice
+from selection import BUDGET_SECONDS, Changes, Choice
 from table import Check, Table, UsageError, parse
 
 ROOT = Path()
@@ -70,15 +70,24 @@ def steps(checks: list[Check], skip: list[str]) -> list[tuple[Check, list[Check]
             for check in checks if not any(runs_in(check, other) for other in checks)]
 
 
-def read_changes(revision: str | None) -> list[Change] | None:
+def read_changes(revision: str | None) -> Changes | None:
     try:
-        base = history.find_base(ROOT, revision)
-        changes = history.changes_since(ROOT, base)
+        changes = history.read_changes(ROOT, revision)
     except history.UnknownHistory as reason:
         print(f"The base is unknown ({reason}), so all core checks are selected.")
         return None
-    print(f"Files changed since {base[:12]}: {len(changes)}")
+    if revision is None:
+        print(f"Files changed in the {history.ALL_HOURS} hours before HEAD: {len(changes.all)}, "
+              f"and in the last {history.RECENT_HOURS} of them: {len(changes.recent)}")
+    else:
+        print(f"Files changed since HEAD left {revision}: {len(changes.all)}")
     return changes
+
+
+def export_seed(default: int) -> str:
+    seed = os.environ["SEED"] = os.environ.get("SEED") or str(default)
+    print(f"SEED={seed}")
+    return seed
 
 
 def choose(table: Table, options: argparse.Namespace) -> list[Choice]:
@@ -112,19 +121,22 @@ def print_plan(table: Table, choices: list[Choice]) -> None:
 
 
 def run(table: Table, options: argparse.Namespace) -> int:
+    seed = export_seed(history.seed_of_commit(ROOT))
     choices = choose(table, options)
     by_check = {choice.check: choice for choice in choices}
     pending = [choice for choice in choices if not choice.check.is_named_by(options.skip)]
     print_plan(table, pending)
     if options.list:
         return 0
-    with Runner() as runner:
+    with Runner(f"SEED={seed} .ci/run") as runner:
         for check, parts in steps([check for check in table.checks if check in by_check], options.skip):
             if check.is_named_by(options.skip):
                 runner.record(check, "skipped")
-            elif by_check[check] not in selection.fitting(pending, BUDGET_SECONDS - runner.elapsed()):
-                runner.record(check, "left out", note=why_left_out(by_check[check]))
-            elif not runner.run(check, parts):
+                continue
+            fit = {choice.check for choice in selection.fitting(pending, BUDGET_SECONDS - runner.elapsed())}
+            for each in (each for each in [check, *parts] if each not in fit):
+                runner.record(each, "left out", note=why_left_out(by_check[each]))
+            if check in fit and not runner.run(check, [part for part in parts if part in fit]):
                 return 1
             pending = [choice for choice in pending if choice.check not in [check, *parts]]
     return 0
@@ -133,8 +145,7 @@ def run(table: Table, options: argparse.Namespace) -> int:
 def nightly(table: Table, options: argparse.Namespace) -> int:
     checks = [check for check in table.checks if check.when == "setup" or options.shard in (None, check.when)]
     checks = restrict(checks, options.only, table)
-    seed = os.environ["SEED"] = os.environ.get("SEED") or str(int(time.time()))
-    print(f"SEED={seed}")
+    seed = export_seed(int(time.time()))
     if options.list:
         for check in (check for check in checks if not check.is_named_by(options.skip)):
             print(f"{check.name:<34} {check.when:<8} {check.seconds:<5} {check.command}")
@@ -145,7 +156,7 @@ def nightly(table: Table, options: argparse.Namespace) -> int:
     rows = [row.split("\t") for row in journal.read_text().splitlines()] if options.resume and journal.exists() else []
     earlier = {name: seconds if result == "passed" else "" for name, result, seconds, *_ in rows}
     status = 0
-    with Runner() as runner, journal.open("a" if options.resume else "w", buffering=1) as results:
+    with Runner(f"SEED={seed} .ci/nightly") as runner, journal.open("a" if options.resume else "w", buffering=1) as results:
         for check, parts in steps(checks, options.skip):
             if check.is_named_by(options.skip):
                 runner.record(check, "skipped")

@@ -15,7 +15,9 @@ from table import Check
 class Runner:
     """Leaving its context removes the test cluster and prints the results."""
 
-    def __init__(self) -> None:
+    def __init__(self, command: str) -> None:
+        """`command` starts the same run again."""
+        self._command = command
         self._began = time.monotonic()
         self._results: list[tuple[str, str, str, str]] = []
         self._has_cluster = False
@@ -59,6 +61,7 @@ class Runner:
             self.record(check, result, seconds, note and f"with {note}")
             print(f"=== [{self.elapsed():5} s] {check.name}: {result} in {seconds} s")
         if not passed:
+            print("Repeat it with:", self._command, *(f"--only {each.name}" for each in parts or [check]))
             self._remove_cluster()  # its state could fail the next test
         elif check.name == "maven/full":
             self._environment["COXSWAIN_BUILT"] = "1"  # later scripts skip their own builds

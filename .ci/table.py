@@ -2,7 +2,8 @@
 
 import re
 from dataclasses import dataclass
-from fnmatch import fnmatchcase
+from fnmatch import fnmatchcase, translate
+from functools import cache
 
 
 class UsageError(Exception):
@@ -34,11 +35,19 @@ class Check:
 class Table:
     checks: list[Check]
     everything: tuple[str, ...]
-    """The patterns that select every core check."""
+    """The patterns that select every core check and every part."""
+
+    def is_part(self, check: Check) -> bool:
+        return any(check.is_part_of(other) for other in self.checks)
 
 
 def covers(patterns: tuple[str, ...], path: str) -> bool:
-    return any(fnmatchcase(path, pattern) or fnmatchcase(path, pattern + "/*") for pattern in patterns)
+    return bool(patterns and _expression(patterns).match(path))
+
+
+@cache
+def _expression(patterns: tuple[str, ...]) -> re.Pattern[str]:
+    return re.compile("|".join(translate(pattern + suffix) for pattern in patterns for suffix in ("", "/*")))
 
 
 def parse(checks: str, paths: str) -> Table:
@@ -74,6 +83,8 @@ def _alternatives(pattern: str) -> list[str]:
 
 
 def _own_files(command: str) -> list[str]:
-    """The scripts that a command starts, and the test class that it names."""
+    """The scripts that a command starts, and the test classes that it names."""
+    if command.endswith("IT.java"):  # the patterns of a part, for Failsafe
+        return ["*/" + pattern.replace("**/", "") for pattern in command.split(",")]
     scripts = re.findall(r"(?:^|&& )(?:\w+=\S* )*(\w[\w.-]*/[\w./-]+)", command)
     return [*scripts, *(f"*/{name}.java" for name in re.findall(r" (\w+Test)$", command))]

@@ -7,7 +7,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from history import UnknownHistory, changes_since, find_base
+from history import UnknownHistory, changes_since, find_base, read_changes
 from selection import BUDGET_SECONDS, Change
 
 CHECKS = f"""
@@ -48,36 +48,38 @@ class RepositoryTest(unittest.TestCase):
 
     def commit(self, hour: int) -> str:
         self.git("add", "--all")
-        self.git("commit", "--allow-empty", "--message=change", GIT_COMMITTER_DATE=f"2020-01-01T{hour:02}:00:00Z")
+        self.git("commit", "--allow-empty", "--message=change", GIT_COMMITTER_DATE=f"2020-01-{1 + hour // 24:02}T{hour % 24:02}:00:00Z")
         return self.git("rev-parse", "HEAD")
 
-    def ci(self, *words: str, status: int = 0) -> list[str]:
+    def ci(self, *words: str, status: int = 0, seed: str = "7") -> list[str]:
         """Returns what ran, and keeps the output."""
         ran = self.write("ran", "")
-        done = subprocess.run([self.root / ".ci" / words[0], *words[1:]], env={"PATH": os.environ["PATH"], "SEED": "7"},
+        done = subprocess.run([self.root / ".ci" / words[0], *words[1:]], env={"PATH": os.environ["PATH"], "SEED": seed},
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
         self.output = done.stdout
         self.assertEqual(done.returncode, status, self.output)
         return ran.read_text().split()
 
-    def test_the_default_base_is_four_hours_before_head(self) -> None:
-        base = self.commit(hour=5)
-        self.commit(hour=7)
-        self.commit(hour=10)
-        self.assertEqual(find_base(self.root, None), base)
+    def test_by_default_the_changes_of_a_day_count_and_those_of_four_hours_are_recent(self) -> None:
+        for hour in 5, 7, 25, 27, 30:
+            self.write(f"at-{hour}", "")
+            self.commit(hour)
+        changes = read_changes(self.root, None)
+        self.assertCountEqual([change.paths[0] for change in changes.all], ["at-7", "at-25", "at-27", "at-30"])
+        self.assertCountEqual([change.paths[0] for change in changes.recent], ["at-27", "at-30"])
 
     def test_a_branch_is_compared_with_the_commit_at_which_it_began(self) -> None:
         ahead = self.commit(hour=2)
         self.git("checkout", "--detach", self.first)
         self.commit(hour=3)
-        self.assertEqual(find_base(self.root, ahead), self.first)
+        self.assertEqual(find_base(self.root, ahead, 4), self.first)
 
     def test_a_shallow_clone_and_a_wrong_revision_have_no_base(self) -> None:
         self.commit(hour=10)
         self.git("clone", "--depth=1", self.root.as_uri(), str(self.temporary / "shallow"))
         for root, revision in (self.temporary / "shallow", None), (self.root, "0" * 40), (self.root, ""), (self.root, "--all"):
             with self.assertRaises(UnknownHistory):
-                find_base(root, revision)
+                find_base(root, revision, 4)
 
     def test_renamed_binary_and_untracked_files_are_changes(self) -> None:
         self.git("mv", "a/file", "a/new\tnäme")
@@ -91,6 +93,21 @@ class RepositoryTest(unittest.TestCase):
         (self.root / "a/file").unlink()
         self.assertEqual(self.ci("run", "--base", "HEAD"), ["setup", "full:A", "a:1", "down", "b:9", "down"])
         self.assertRegex(self.output, r"fault/huge +left out +- +3 changed lines; its \d+ s do not fit")
+
+    def test_a_part_that_does_not_fit_is_left_out_of_its_check(self) -> None:
+        self.write(".ci/checks", CHECKS.replace("core     0  b  B", f"1 {BUDGET_SECONDS + 1} b B"))
+        self.assertEqual(self.ci("run", "--only", "maven/*"), ["setup", "full:A"])
+        self.assertRegex(self.output, "maven/full/b +left out")
+
+    def test_each_commit_has_its_own_seed_and_a_failure_prints_the_command_that_repeats_it(self) -> None:
+        self.write(".ci/checks", 'other every 0 - true\nseeded every 0 - echo "$SEED" >>ran; false')
+        first = self.ci("run", status=1, seed="")
+        self.assertEqual(self.ci("run", status=1, seed=""), first)
+        repeat = self.output.split("Repeat it with: ")[1].splitlines()[0]
+        self.assertEqual(repeat, f"SEED={first[0]} .ci/run --only seeded")
+        self.commit(hour=2)
+        self.assertNotEqual(self.ci("run", status=1, seed=""), first)
+        self.assertEqual(self.ci(*repeat.split(" .ci/")[1].split(), status=1, seed=first[0]), first)
 
     def test_without_git_all_core_checks_run(self) -> None:
         shutil.rmtree(self.root / ".git")

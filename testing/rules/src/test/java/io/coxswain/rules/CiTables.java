@@ -43,6 +43,12 @@ final class CiTables {
       return name.startsWith("maven/full/");
     }
 
+    /// Whether one of a part's patterns for Failsafe matches the path of a test class.
+    boolean includes(String path) {
+      return Stream.of(command.split(",", -1))
+          .anyMatch(pattern -> coveredBy("*/" + pattern.replace("**/", "")).test(path));
+    }
+
     /// The patterns of its groups, and the scripts that its command starts.
     Stream<String> patterns() {
       return Stream.concat(

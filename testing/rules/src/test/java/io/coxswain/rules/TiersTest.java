@@ -126,17 +126,17 @@ class TiersTest {
   }
 
   @Test
-  void everyIntegrationTestIsInAPartOfMavenFull() {
-    List<String> includes =
-        CHECKS.stream().filter(Check::isPartOfMavenFull).map(Check::command).toList();
-    assertThat(
-            testClasses()
-                .map(Source::path)
-                .filter(path -> path.endsWith("IT.java"))
-                .map(path -> path.replaceFirst(".*/java/(io/coxswain/\\w+)/.*", "$1/**/*IT.java"))
-                .distinct())
-        .as("the packages with integration tests, against the rows maven/full/* of .ci/checks")
-        .containsExactlyInAnyOrderElementsOf(includes);
+  void everyIntegrationTestIsInOnePartOfMavenFull() {
+    List<Check> parts = CHECKS.stream().filter(Check::isPartOfMavenFull).toList();
+    List<String> tests =
+        testClasses().map(Source::path).filter(path -> path.endsWith("IT.java")).toList();
+    assertThat(tests)
+        .allMatch(
+            test -> parts.stream().filter(part -> part.includes(test)).count() == 1,
+            "is in exactly one of the rows maven/full/* of .ci/checks");
+    assertThat(parts)
+        .isNotEmpty()
+        .allMatch(part -> tests.stream().anyMatch(part::includes), "includes a test");
   }
 
   @Test
