@@ -29,10 +29,13 @@ public final class HelpText {
               coxswain-store diagnose --endpoints URL
                 Show the timeouts and the problems of a running cluster. See docs/diagnosis.md.
 
+              coxswain-store health [URL]
+                Exit with 0 if a member is ready. See docs/containers.md.
+
               coxswain-store smoke-test --endpoints URLS
                 Write, read and delete one key in a running cluster.
 
-              coxswain-store backup run | list | export | restore
+              coxswain-store backup run | list | export | restore | history | restore-prefix
                 Back up to an object store and restore to a point in time. Each command has --help.
 
               coxswain-store export | rebuild

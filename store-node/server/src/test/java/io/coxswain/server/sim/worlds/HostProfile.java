@@ -43,7 +43,7 @@ record HostProfile(String name, Delay sync, Delay pause, Delay roundTrip) {
               "of HdrHistogram's jHiccup-2.0.7S log",
               38 / 3.0,
               random -> random.nextLong(898, 987)),
-          // A Pareto tail that gives etcd the 0.8 elections an hour of issue 17.
+          // A Pareto tail that gives etcd 0.8 elections an hour.
           pauses(
               "(made up)",
               36,
