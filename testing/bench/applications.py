@@ -31,7 +31,7 @@ from injections import repeated
 from kube_apiserver import CORE, ApiServer, send
 from partial_faults import RESET, packet_rule
 from servers import ROOT, Cluster, Member, encoded, tool
-from sick_cluster import PATIENCE_SECONDS, status, wait_for
+from sick_cluster import PATIENCE_SECONDS, retried, status, wait_for
 
 CONFIG_MAPS = 32
 JETCD = ROOT / "testing/clients/jetcd"
@@ -55,7 +55,7 @@ class Session:
 
     def variables(self) -> dict[str, str]:
         settings = {"INTERVAL_MILLIS": self.interval_millis, "DEADLINE_SECONDS": self.deadline, "CATCH_UP_SECONDS": self.catch_up,
-                    "FIRST_MEMBER_ID": status(self.first, "member_id"), "CA_FILE": self.ca_file(), "PASSWORD": self.password}
+                    "FIRST_MEMBER_ID": retried("a member's ID", lambda: status(self.first, "member_id")), "CA_FILE": self.ca_file(), "PASSWORD": self.password}
         inherited = {name: value for name, value in os.environ.items() if name not in settings}
         return inherited | {name: str(value) for name, value in settings.items() if value is not None}
 

@@ -101,7 +101,7 @@ class DrawRun:
                 await_others()
             injector = running.enter_context(Injector(self.draw.fault, self.cluster.members).prepared())
             if self.draw.compactions != "never":
-                self.history.read(first)
+                self.history.read_all(first)
             time.sleep(WARM_UP_SECONDS)
             if self.draw.compactions != "never":
                 wait_for("the compaction", lambda: self.history.compact(first))
@@ -112,7 +112,7 @@ class DrawRun:
             if exited := [member.name for member in self.cluster.members if process(member).poll() is not None]:
                 raise SystemExit(f"{', '.join(exited)} exited during the fault")
             wait_for("the members to recover", lambda: all(map(serves, self.cluster.members)))
-        self.history.read(first)
+        self.history.read_all(first)
         (self.logs / "times.txt").write_text(f"The fault lasted from {began:.3f} to {ended:.3f}, on the clock of the clients' logs.\n")
         return with_total(self.outcome(began, ended, lost_early))
 

@@ -13,6 +13,7 @@ import threading
 import time
 import urllib.request
 from collections.abc import Callable, Iterator, Sequence
+from typing import TypeVar
 
 from harness import Process
 from network import Switch
@@ -25,6 +26,7 @@ PROBE_SECONDS = 3
 SWITCH_ADDRESS = "10.0.0.1"
 TERMINATED = threading.Event()
 
+T = TypeVar("T")
 System = str | pathlib.Path  # "etcd", "ours" or a launcher
 
 
@@ -41,6 +43,18 @@ def wait_for(what: str, holds: Callable[[], object]) -> None:
             raise SystemExit(f"waited {PATIENCE_SECONDS} s for {what}")
         if TERMINATED.wait(0.25):
             raise SystemExit("terminated")
+
+
+def retried(what: str, call: Callable[[], T]) -> T:
+    """On a busy machine, a member can turn sick without a fault, and then closes its connections."""
+    results: list[T] = []
+
+    def succeeds() -> bool:
+        with contextlib.suppress(OSError, http.client.HTTPException):
+            results.append(call())
+        return bool(results)
+    wait_for(what, succeeds)
+    return results[0]
 
 
 @functools.cache
@@ -126,4 +140,4 @@ def require_password(cluster: Cluster, password: str) -> None:
         first.call(f"/v3/auth/{path}", body, PATIENCE_SECONDS)
     for member in cluster.members:
         member.await_healthy(PATIENCE_SECONDS)  # Its linearizable read waits until the member has applied these changes.
-        member.headers["Authorization"] = member.call("/v3/auth/authenticate", user, PATIENCE_SECONDS)["token"]
+        member.headers["Authorization"] = retried("a login", functools.partial(member.call, "/v3/auth/authenticate", user, PATIENCE_SECONDS))["token"]

@@ -6,14 +6,17 @@ import pathlib
 import re
 
 from servers import Member, encoded
-from sick_cluster import PATIENCE_SECONDS, request, status
+from sick_cluster import PATIENCE_SECONDS, request, retried, status
 
 
 class StoreHistory:
     def __init__(self, log: pathlib.Path) -> None:
         self.log, self.revision = log, 1
 
-    def read(self, member: Member, seconds: float = PATIENCE_SECONDS) -> None:
+    def read_all(self, member: Member) -> None:
+        retried("the history", lambda: self.read(member, PATIENCE_SECONDS))
+
+    def read(self, member: Member, seconds: float) -> None:
         """Appends the new events to the log, as records of client_log.py. Values other than those of the checked clients are left out."""
         newest = status(member, "revision", seconds)
         everything = {"create_request": {"key": encoded(b"\0"), "range_end": encoded(b"\0"), "start_revision": self.revision + 1}}
