@@ -270,7 +270,9 @@ func main() {
 	go func() {
 		for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
 			requests.Go(func() {
-				retry("the rare put", func() bool { return input.Err() != nil || put(waiting, writer, prefix+rareKey) })
+				for input.Err() == nil && !put(waiting, writer, prefix+rareKey) {
+					time.Sleep(interval)
+				}
 			})
 		}
 		endInput()
