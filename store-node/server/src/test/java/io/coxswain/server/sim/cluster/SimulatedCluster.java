@@ -296,7 +296,9 @@ public final class SimulatedCluster {
   public void run(Duration time) {
     long end = world.nowNanos() + time.toNanos();
     while (world.nowNanos() < end) {
-      world.step();
+      if (!world.step()) {
+        throw new AssertionError("nothing runs: " + hosts());
+      }
     }
   }
 
