@@ -23,6 +23,9 @@ enum World {
   /// Whole members of which one, or one link, fails in part.
   HEALTH("io.coxswain.server.sim.worlds.PartialFailureTest$Door"),
 
+  /// Whole members whose clients hold leases while disks stall and leadership moves.
+  LEASES("io.coxswain.server.sim.worlds.LeaseInvariantsTest$Door"),
+
   /// Whole members with their clients.
   MEMBER("io.coxswain.server.sim.worlds.HostileMembers"),
   /// Directed tests of a member in situations that random runs rarely reach.

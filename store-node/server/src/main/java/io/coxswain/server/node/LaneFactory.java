@@ -3,6 +3,7 @@ package io.coxswain.server.node;
 import io.coxswain.api.telemetry.TimingPolicy;
 import io.coxswain.server.base.config.NodeConfig;
 import io.coxswain.server.base.version.FormatFile;
+import io.coxswain.server.cluster.bootstrap.RevertMarker;
 import io.coxswain.server.cluster.consensus.ConsensusLoop;
 import io.coxswain.server.cluster.consensus.ConsensusViews;
 import io.coxswain.server.cluster.consensus.LeaseProposer;
@@ -10,6 +11,8 @@ import io.coxswain.server.cluster.consensus.LogReports;
 import io.coxswain.server.cluster.consensus.MembershipProposer;
 import io.coxswain.server.cluster.consensus.RequestProposer;
 import io.coxswain.server.cluster.consensus.StateReports;
+import io.coxswain.server.cluster.consensus.UnappliedRevocations;
+import io.coxswain.server.cluster.forward.LeaderCalls;
 import io.coxswain.server.cluster.forward.LeaseForwarding;
 import io.coxswain.server.cluster.health.HealthMonitor;
 import io.coxswain.server.cluster.monitor.AutoCompactor;
@@ -23,6 +26,7 @@ import io.coxswain.server.cluster.monitor.StateFiles;
 import io.coxswain.server.cluster.monitor.TimingFlags;
 import io.coxswain.server.cluster.state.AppliedState;
 import io.coxswain.server.cluster.state.Applier;
+import io.coxswain.server.cluster.state.ApplierDispatcher;
 import io.coxswain.server.cluster.state.ObservedState;
 import io.coxswain.server.cluster.state.SnapshotInstaller;
 import io.coxswain.server.cluster.state.StateDirectory;
@@ -100,25 +104,29 @@ final class LaneFactory {
         environment.clock(), () -> state.tenantSpace().tenants().anyEnforced());
   }
 
-  Lessor lessor(Pacer pacer) {
+  Lessor lessor(Pacer pacer, UnappliedRevocations revocations) {
     return new Lessor(
         lanes.lessor(),
         recovered.leases(),
-        new LeaseProposer(requests, lanes.consensus(), state::role),
+        new LeaseProposer(requests, lanes.consensus(), views::view, revocations, state::role),
         environment.clock(),
         outside.peers().deadlines()::revocationRetryDelay,
         config.features().leaseCheckpoints(),
         pacer);
   }
 
-  LeaseForwarding leaseForwarding(Lessor lessor, LeaderFeed leaders) {
-    return new LeaseForwarding(
-        recovered.memberId(),
+  LeaderCalls leaderCalls(LeaderFeed leaders) {
+    return new LeaderCalls(
+        lanes.leaderCalls(),
         leaders,
-        requests,
-        lessor,
-        recovered.leases(),
-        outside.peers().calls());
+        views::view,
+        outside.peers().deadlines(),
+        environment.clock());
+  }
+
+  LeaseForwarding leaseForwarding(Lessor lessor, LeaderCalls leaderCalls) {
+    return new LeaseForwarding(
+        recovered.memberId(), leaderCalls, lessor, recovered.leases(), outside.peers().calls());
   }
 
   WatchLane watchLane(Pacer pacer) {
@@ -222,6 +230,18 @@ final class LaneFactory {
                 .setFast(config.timing().fast())
                 .build()),
         environment.clock());
+  }
+
+  ReadyHandler readyHandler(
+      LeadershipNotifier notifier, LeaderFeed leaders, UnappliedRevocations revocations) {
+    return new ReadyHandler(
+        lanes.log(),
+        new ApplierDispatcher(lanes.applier(), () -> state.appliedMetadata().index()),
+        outside.peers(),
+        notifier,
+        new RevertMarker(environment.disk()),
+        new ReadyHandler.ConsensusObservers(
+            outside.meters(), leaders, revocations, environment.memory()));
   }
 
   ConsensusLoop consensusLoop(ReadyHandler readyHandler) {

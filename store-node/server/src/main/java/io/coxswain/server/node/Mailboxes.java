@@ -3,6 +3,7 @@ package io.coxswain.server.node;
 import io.coxswain.raft.RaftStatus;
 import io.coxswain.server.base.lane.Lanes;
 import io.coxswain.server.cluster.consensus.ConsensusEvent;
+import io.coxswain.server.cluster.forward.LeaderCalls;
 import io.coxswain.server.cluster.monitor.AutoCompactor;
 import io.coxswain.server.cluster.monitor.ClusterMonitor;
 import io.coxswain.server.cluster.monitor.CorruptionChecker;
@@ -18,6 +19,7 @@ import io.coxswain.server.storage.wal.LogCommand;
 /// send to each other in cycles.
 public record Mailboxes(
     Lanes.Unstarted<Lessor.Event> lessor,
+    Lanes.Unstarted<LeaderCalls.Wakeup> leaderCalls,
     Lanes.Unstarted<WatchLane.Wake> watch,
     Lanes.Unstarted<LogCommand> log,
     Lanes.Unstarted<StateFlusher.Task> flusher,
@@ -48,6 +50,7 @@ public record Mailboxes(
   private static Mailboxes of(Lanes lanes, Lanes.Bounds bounds) {
     return new Mailboxes(
         lanes.createMailbox("lessor", bounds),
+        lanes.createMailbox("leader-calls", SMALL_BOUNDS),
         lanes.createMailbox("watch", bounds),
         lanes.createMailbox("wal", bounds),
         lanes.createMailbox("flusher", bounds),

@@ -6,13 +6,14 @@ import io.coxswain.raft.Timing;
 import io.coxswain.server.base.config.NodeConfig;
 import io.coxswain.server.base.lane.Mailbox;
 import io.coxswain.server.cluster.bootstrap.RevertGuard;
-import io.coxswain.server.cluster.bootstrap.RevertMarker;
 import io.coxswain.server.cluster.consensus.ConsensusEvent;
 import io.coxswain.server.cluster.consensus.ConsensusLoop;
 import io.coxswain.server.cluster.consensus.LeadershipRequests;
 import io.coxswain.server.cluster.consensus.MembershipProposer;
 import io.coxswain.server.cluster.consensus.PendingCalls;
 import io.coxswain.server.cluster.consensus.RequestProposer;
+import io.coxswain.server.cluster.consensus.UnappliedRevocations;
+import io.coxswain.server.cluster.forward.LeaderCalls;
 import io.coxswain.server.cluster.forward.LeaseForwarding;
 import io.coxswain.server.cluster.health.HealthMonitor;
 import io.coxswain.server.cluster.monitor.ClusterMonitor;
@@ -22,7 +23,6 @@ import io.coxswain.server.cluster.monitor.FeatureLevels;
 import io.coxswain.server.cluster.monitor.LeadershipNotifier;
 import io.coxswain.server.cluster.state.AppliedLog;
 import io.coxswain.server.cluster.state.AppliedState;
-import io.coxswain.server.cluster.state.ApplierDispatcher;
 import io.coxswain.server.cluster.state.StallOnDamage;
 import io.coxswain.server.cluster.state.StateFlusher;
 import io.coxswain.server.cluster.timing.Meters;
@@ -110,6 +110,7 @@ public final class MemberCore {
     // Record the state of the recovered log now, before the Raft core takes ownership of its
     // entries.
     RevertGuard.Start logAtStart = RevertGuard.Start.of(log.recovered());
+    long recoveredIndex = log.recovered().lastIndex();
     ForwardingWatchFeed watchers = new ForwardingWatchFeed();
     RecoveredMember recovered =
         RecoveredMember.recover(environment, lanes, config, log, watchers, dependencies);
@@ -121,7 +122,10 @@ public final class MemberCore {
             lanes.lessor(), lanes.monitor(), recovered.state()::role, environment.clock());
     Pacer pacer = factory.pacer();
     WriteScheduler scheduler = factory.writeScheduler();
-    Lessor lessor = factory.lessor(pacer);
+    UnappliedRevocations revocations =
+        new UnappliedRevocations(recoveredIndex, () -> recovered.state().appliedMetadata().index());
+    Lessor lessor = factory.lessor(pacer, revocations);
+    LeaderCalls leaderCalls = factory.leaderCalls(leaders);
     DiskSpaceMonitor space = factory.diskSpaceMonitor();
     FeatureLevels levels = factory.featureLevels();
     HealthMonitor health = factory.healthMonitor();
@@ -134,9 +138,7 @@ public final class MemberCore {
             recovered.state(),
             recovered.pending(),
             lanes.consensus(),
-            factory.consensusLoop(
-                readyHandler(
-                    environment, lanes, recovered.state(), notifier, leaders, dependencies)),
+            factory.consensusLoop(factory.readyHandler(notifier, leaders, revocations)),
             factory.clusterMonitor(levels, tuner),
             levels,
             space,
@@ -146,7 +148,7 @@ public final class MemberCore {
             factory.requestProposer(),
             new LeadershipRequests(lanes.consensus()),
             factory.membershipProposer(),
-            factory.leaseForwarding(lessor, leaders),
+            factory.leaseForwarding(lessor, leaderCalls),
             lessor,
             leaders,
             new AppliedLog(recovered.state(), lanes.log(), factory.requestProposer()),
@@ -157,6 +159,7 @@ public final class MemberCore {
     watchers.connect(running.watches());
     dependencies.peers().updateMembers(recovered.state().appliedMetadata().members());
     lanes.lessor().start(lessor);
+    lanes.leaderCalls().start(leaderCalls);
     lanes.watch().start(running.watches());
     lanes.log().start(factory.logWriter(log.log(), space));
     lanes.flusher().start(factory.flusher());
@@ -182,22 +185,6 @@ public final class MemberCore {
   private static void serveLastState(Running running, Mailboxes lanes) {
     lanes.flusher().offer(new StateFlusher.Task.Flush(running.state().appliedMetadata()));
     running.monitor().whenCaughtUp().complete(null);
-  }
-
-  private static ReadyHandler readyHandler(
-      Environment environment,
-      Mailboxes lanes,
-      AppliedState state,
-      LeadershipNotifier notifier,
-      LeaderFeed leaders,
-      CoreDependencies dependencies) {
-    return new ReadyHandler(
-        lanes.log(),
-        new ApplierDispatcher(lanes.applier(), () -> state.appliedMetadata().index()),
-        dependencies.peers(),
-        notifier,
-        new RevertMarker(environment.disk()),
-        new ReadyHandler.ConsensusObservers(dependencies.meters(), leaders, environment.memory()));
   }
 
   /// Returns the timeouts from this member's flags (timing epoch 0). They apply until a leader has

@@ -10,6 +10,7 @@ import io.coxswain.server.base.lane.Mailbox;
 import io.coxswain.server.cluster.bootstrap.RevertMarker;
 import io.coxswain.server.cluster.consensus.ConsensusLoop;
 import io.coxswain.server.cluster.consensus.ConsensusView;
+import io.coxswain.server.cluster.consensus.UnappliedRevocations;
 import io.coxswain.server.cluster.monitor.LeadershipNotifier;
 import io.coxswain.server.cluster.state.ApplierDispatcher;
 import io.coxswain.server.cluster.state.ApplierEvent;
@@ -33,7 +34,8 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
   private final ConsensusObservers observers;
 
   /// Components that only observe consensus.
-  record ConsensusObservers(Meters meters, LeaderFeed leaders, Ledger memory) {}
+  record ConsensusObservers(
+      Meters meters, LeaderFeed leaders, UnappliedRevocations revocations, Ledger memory) {}
 
   ReadyHandler(
       Mailbox<LogCommand> log,
@@ -52,6 +54,7 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
 
   @Override
   public void persist(Ready ready) {
+    observers.revocations().onAppended(ready.entriesToPersist());
     if (ready.mustSync()) {
       observers.meters().disk().onSubmitted(ready.sequence());
     }

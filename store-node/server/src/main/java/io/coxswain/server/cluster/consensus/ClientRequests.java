@@ -10,6 +10,7 @@ import io.coxswain.raft.RoleKind;
 import io.coxswain.server.cluster.state.ApplierEvent;
 import io.coxswain.server.statemachine.membership.ReconfigCheck;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -29,6 +30,7 @@ final class ClientRequests {
   private final ProposalQueue proposals;
   private final InFlightProposals inFlight;
   private final ReadIndexBatches reads;
+  private final CommitWaiters commits = new CommitWaiters();
 
   /// One callback for each submitted batch, in the order in which the core returns its results.
   private final ArrayDeque<Consumer<ProposalResult>> resultHandlers = new ArrayDeque<>();
@@ -92,12 +94,33 @@ final class ClientRequests {
   ///     a new leader earlier in this turn of the lane. It would then forward the payloads to that
   ///     leader, although they may be outdated, such as revocations of leases that are still alive.
   void proposeAsLeader(RaftStatus status, long term, List<Payload> payloads) {
-    if (status.role() == RoleKind.LEADER && status.term() == term) {
+    if (leads(status, term)) {
       core.accept(new Input.Propose(payloads));
       resultHandlers.add(_ -> {});
     } else {
       LOG.debug("dropped a proposal from a former leader");
     }
+  }
+
+  /// Like [#proposeAsLeader], but reports the commit. A leader that accepts no proposals, as during
+  /// a transfer, fails the request with `NOT_LEADER`.
+  void commitAsLeader(RaftStatus status, ConsensusEvent.CommitAsLeader request) {
+    if (!leads(status, request.term())) {
+      CommitWaiters.fail(request.committed(), WireError.NOT_LEADER);
+      return;
+    }
+    core.accept(new Input.Propose(request.payloads()));
+    resultHandlers.add(result -> {
+      if (result instanceof ProposalResult.Accepted(_, long firstIndex, int count)) {
+        commits.add(request, firstIndex + count - 1);
+      } else {
+        CommitWaiters.fail(request.committed(), WireError.NOT_LEADER);
+      }
+    });
+  }
+
+  private static boolean leads(RaftStatus status, long term) {
+    return status.role() == RoleKind.LEADER && status.term() == term;
   }
 
   void proposeChange(RaftStatus status, ConsensusEvent.ProposeChange proposal) {
@@ -121,11 +144,18 @@ final class ClientRequests {
     ready.readStates().forEach(this::serveReads);
     ready.droppedReads().forEach(reads::retryRound);
     ready.proposals().forEach(result -> resultHandlers.removeFirst().accept(result));
+    ready.hardState().ifPresent(commits::onHardState);
   }
 
   private void serveReads(Ready.ReadState state) {
-    List<CompletableFuture<Void>> readers =
-        reads.completeRound(state.requestId()).stream().map(ConsensusEvent.Read::reader).toList();
+    List<CompletableFuture<Void>> readers = new ArrayList<>();
+    for (ConsensusEvent.Read read : reads.completeRound(state.requestId())) {
+      if (read.awaitsApply()) {
+        readers.add(read.reader());
+      } else {
+        read.reader().complete(null);
+      }
+    }
     if (!readers.isEmpty()) {
       applier.accept(new ApplierEvent.Serve(state.index(), readers));
     }
@@ -181,6 +211,7 @@ final class ClientRequests {
     pending.requests().expire(cutoffNanos, view::timeoutError);
     pending.changes().expire(cutoffNanos, view::timeoutError);
     inFlight.removeCompleted();
+    commits.expire(cutoffNanos);
     reads.fail(read -> read.startNanos() - cutoffNanos <= 0, WireError.TIMEOUT);
   }
 

@@ -50,6 +50,16 @@ public sealed interface ConsensusEvent {
     }
   }
 
+  /// Like [ProposeAsLeader], but `committed` completes when the entries are committed in `term`, and
+  /// otherwise fails.
+  record CommitAsLeader(
+      long term, List<Payload> payloads, CompletableFuture<Void> committed, long startNanos)
+      implements ConsensusEvent {
+    public CommitAsLeader {
+      payloads = List.copyOf(payloads);
+    }
+  }
+
   /// A membership change to append if it passes the safety checks.
   ///
   /// @param check tests the change against the current Raft status. It runs in the [ConsensusLoop]
@@ -59,8 +69,16 @@ public sealed interface ConsensusEvent {
       Function<RaftStatus, ReconfigCheck.Verdict> check, Consumer<ReconfigCheck.Verdict> onVerdict)
       implements ConsensusEvent {}
 
-  /// A linearizable read. `reader` completes once everything committed before the read is applied.
-  record Read(CompletableFuture<Void> reader, long startNanos) implements ConsensusEvent {}
+  /// A ReadIndex request.
+  ///
+  /// @param awaitsApply if false, `reader` completes as soon as a quorum has confirmed the leader
+  record Read(CompletableFuture<Void> reader, long startNanos, boolean awaitsApply)
+      implements ConsensusEvent {
+    /// A linearizable read. `reader` completes once everything committed before it is applied.
+    public Read(CompletableFuture<Void> reader, long startNanos) {
+      this(reader, startNanos, true);
+    }
+  }
 
   /// The cluster has removed this member, so pending calls will never receive their entry or read
   /// index.

@@ -174,6 +174,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
       case ConsensusEvent.Propose request -> calls.add(request);
       case ConsensusEvent.ProposeAsLeader(long term, var payloads) ->
           calls.proposeAsLeader(raft.status(), term, payloads);
+      case ConsensusEvent.CommitAsLeader request -> calls.commitAsLeader(raft.status(), request);
       case ConsensusEvent.ProposeChange proposal -> calls.proposeChange(raft.status(), proposal);
       case ConsensusEvent.Read read -> calls.add(read);
       case ConsensusEvent.Removed() -> calls.failPendingAfterRemoval(clock.nanoTime());

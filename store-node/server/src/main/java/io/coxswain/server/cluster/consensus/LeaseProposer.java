@@ -1,11 +1,13 @@
 package io.coxswain.server.cluster.consensus;
 
 import com.google.common.collect.Lists;
-import com.google.protobuf.MessageLite;
+import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.LeaseCheckpoint;
 import io.coxswain.api.etcd.LeaseCheckpointRequest;
 import io.coxswain.api.etcd.LeaseRevokeRequest;
 import io.coxswain.raft.Payload;
+import io.coxswain.raft.RoleKind;
+import io.coxswain.server.base.fault.RequestFailed;
 import io.coxswain.server.base.lane.Mailbox;
 import io.coxswain.server.statemachine.contract.ClusterRole;
 import io.coxswain.server.statemachine.contract.RequestKind;
@@ -13,7 +15,6 @@ import io.coxswain.server.statemachine.lease.LeaseRaftOperations;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /// Confirms leadership for the lessor and proposes its revocations and checkpoints.
 public final class LeaseProposer implements LeaseRaftOperations {
@@ -22,23 +23,47 @@ public final class LeaseProposer implements LeaseRaftOperations {
 
   private final RequestProposer requests;
   private final Mailbox<ConsensusEvent> consensus;
+  private final Supplier<ConsensusView> view;
+  private final UnappliedRevocations revocations;
   private final Supplier<ClusterRole> role;
 
   public LeaseProposer(
-      RequestProposer requests, Mailbox<ConsensusEvent> consensus, Supplier<ClusterRole> role) {
-    this.role = role;
+      RequestProposer requests,
+      Mailbox<ConsensusEvent> consensus,
+      Supplier<ConsensusView> view,
+      UnappliedRevocations revocations,
+      Supplier<ClusterRole> role) {
     this.requests = requests;
     this.consensus = consensus;
+    this.view = view;
+    this.revocations = revocations;
+    this.role = role;
   }
 
-  /// Confirms leadership with a ReadIndex round. If this member loses leadership during the round,
-  /// the round is retried at the next leader and may succeed. That is safe because the consensus
-  /// lane notifies the lessor of the loss first.
-  ///
-  /// Also fails unless the cluster is a primary, because the lessor may not know yet that the
-  /// cluster was demoted.
+  /// A quorum that commits a new entry in `term` also confirms the leader, so a ReadIndex round is
+  /// needed only without checkpoints.
   @Override
-  public CompletableFuture<Void> confirmLeadership() {
+  public CompletableFuture<Void> confirmLeadership(long term, List<LeaseCheckpoint> checkpoints) {
+    return checkpoints.isEmpty()
+        ? requests.awaitQuorum().thenRun(() -> requireLeaderOf(term))
+        : requests.commitAsLeader(term, encodeCheckpoints(checkpoints));
+  }
+
+  /// A ReadIndex round alone does not prove this, because it is retried at the next leader.
+  private void requireLeaderOf(long term) {
+    ConsensusView current = view.get();
+    if (current.role() != RoleKind.LEADER || current.term() != term) {
+      throw new RequestFailed(WireError.NOT_LEADER);
+    }
+  }
+
+  @Override
+  public boolean hasNoUnappliedRevocation(long leaseId) {
+    return !revocations.mayRevoke(leaseId) && role.get().isPrimary();
+  }
+
+  @Override
+  public CompletableFuture<Void> awaitCommittedEntries() {
     return requests.awaitReadIndex().thenRun(() -> role.get().requirePrimary());
   }
 
@@ -46,33 +71,31 @@ public final class LeaseProposer implements LeaseRaftOperations {
   public void proposeRevocations(long term, List<Long> leaseIds) {
     proposeAsLeader(
         term,
-        RequestKind.LEASE_REVOKE,
-        leaseIds.stream().map(id -> LeaseRevokeRequest.newBuilder().setID(id).build()));
+        leaseIds.stream()
+            .filter(this::hasNoUnappliedRevocation)
+            .map(id -> LeaseRevokeRequest.newBuilder().setID(id).build())
+            .map(request -> requests.encodeLeaderCommand(RequestKind.LEASE_REVOKE, request))
+            .toList());
   }
 
   @Override
   public void proposeCheckpoints(long term, List<LeaseCheckpoint> checkpoints) {
-    proposeAsLeader(term, RequestKind.LEASE_CHECKPOINT, toBatchedRequests(checkpoints));
+    proposeAsLeader(
+        term,
+        encodeCheckpoints(
+            checkpoints.stream().filter(each -> hasNoUnappliedRevocation(each.getID())).toList()));
   }
 
-  @Override
-  public CompletableFuture<Void> applyCheckpoints(List<LeaseCheckpoint> checkpoints) {
-    return CompletableFuture.allOf(
-        toBatchedRequests(checkpoints)
-            .map(entry -> requests.propose(RequestKind.LEASE_CHECKPOINT, entry))
-            .toArray(CompletableFuture<?>[]::new));
-  }
-
-  private static Stream<LeaseCheckpointRequest> toBatchedRequests(
-      List<LeaseCheckpoint> checkpoints) {
+  private List<Payload> encodeCheckpoints(List<LeaseCheckpoint> checkpoints) {
     return Lists.partition(checkpoints, CHECKPOINTS_PER_ENTRY).stream()
-        .map(batch -> LeaseCheckpointRequest.newBuilder().addAllCheckpoints(batch).build());
+        .map(batch -> LeaseCheckpointRequest.newBuilder().addAllCheckpoints(batch).build())
+        .map(request -> requests.encodeLeaderCommand(RequestKind.LEASE_CHECKPOINT, request))
+        .toList();
   }
 
-  private void proposeAsLeader(
-      long term, RequestKind kind, Stream<? extends MessageLite> messages) {
-    List<Payload> payloads =
-        messages.map(request -> requests.encodeLeaderCommand(kind, request)).toList();
-    consensus.offer(new ConsensusEvent.ProposeAsLeader(term, payloads));
+  private void proposeAsLeader(long term, List<Payload> payloads) {
+    if (!payloads.isEmpty()) {
+      consensus.offer(new ConsensusEvent.ProposeAsLeader(term, payloads));
+    }
   }
 }

@@ -17,8 +17,10 @@ import io.coxswain.server.statemachine.contract.Proposals;
 import io.coxswain.server.statemachine.contract.Reads;
 import io.coxswain.server.statemachine.contract.RequestKind;
 import io.coxswain.server.statemachine.contract.WriteClaim;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Submits clients' writes and linearizable reads to the consensus lane. It encodes a write on the
@@ -149,14 +151,26 @@ public final class RequestProposer implements Proposals, Reads {
 
   @Override
   public CompletableFuture<Void> awaitReadIndex() {
-    CompletableFuture<Void> reader = new CompletableFuture<>();
+    return request(reader -> new ConsensusEvent.Read(reader, clock.nanoTime()));
+  }
+
+  /// Like [#awaitReadIndex], but does not wait until this member has applied the read index.
+  CompletableFuture<Void> awaitQuorum() {
+    return request(reader -> new ConsensusEvent.Read(reader, clock.nanoTime(), false));
+  }
+
+  /// See [ConsensusEvent.CommitAsLeader].
+  CompletableFuture<Void> commitAsLeader(long term, List<Payload> payloads) {
+    return request(
+        done -> new ConsensusEvent.CommitAsLeader(term, payloads, done, clock.nanoTime()));
+  }
+
+  private CompletableFuture<Void> request(Function<CompletableFuture<Void>, ConsensusEvent> event) {
     if (closed) {
       return failedFuture(WireError.STOPPED);
     }
-    if (!consensus.offer(new ConsensusEvent.Read(reader, clock.nanoTime()))) {
-      return failedFuture(WireError.TOO_MANY_REQUESTS);
-    }
-    return reader;
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    return consensus.offer(event.apply(done)) ? done : failedFuture(WireError.TOO_MANY_REQUESTS);
   }
 
   /// Rejects all further requests.

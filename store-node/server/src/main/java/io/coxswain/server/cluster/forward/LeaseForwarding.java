@@ -1,8 +1,6 @@
 package io.coxswain.server.cluster.forward;
 
 import com.google.protobuf.ByteString;
-import io.coxswain.server.statemachine.contract.LeaderFeed;
-import io.coxswain.server.statemachine.contract.Reads;
 import io.coxswain.server.statemachine.lease.LeaseReads;
 import io.coxswain.server.statemachine.lease.LeaseStore;
 import io.coxswain.server.statemachine.lease.Lessor;
@@ -21,15 +19,10 @@ public final class LeaseForwarding implements LeaseReads {
   private final PeerCalls peers;
 
   public LeaseForwarding(
-      long memberId,
-      LeaderFeed leaders,
-      Reads reads,
-      Lessor lessor,
-      LeaseStore leases,
-      PeerCalls peers) {
+      long memberId, LeaderCalls leader, Lessor lessor, LeaseStore leases, PeerCalls peers) {
     this.leases = leases;
     this.memberId = memberId;
-    this.leader = new LeaderCalls(leaders, reads);
+    this.leader = leader;
     this.lessor = lessor;
     this.peers = peers;
   }

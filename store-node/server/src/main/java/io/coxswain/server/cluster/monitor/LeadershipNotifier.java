@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 
 /// Notifies the lessor and the cluster monitor when this member starts and stops acting as the
 /// leader. It starts only after applying an entry of its own term, and so all entries of earlier
-/// terms.
+/// terms. The lessor also learns of the election itself, because it renews leases before that.
 ///
 /// The consensus lane reports leader changes, and the applier reports its progress. Both calls only
 /// queue events.
@@ -25,6 +25,7 @@ public final class LeadershipNotifier {
   private long leadingTerm;
   private long actingTerm;
   private long leasingTerm;
+  private boolean lessorLeads;
 
   /// @param role the cluster's role; leases count down only in a primary
   public LeadershipNotifier(
@@ -41,13 +42,21 @@ public final class LeadershipNotifier {
   /// Called when the term or the leader changes.
   public synchronized void onLeaderOrTermChange(ConsensusView view) {
     if (view.leader() != MemberId.NONE) {
-      terms.onLeaderElected(view.term(), clock.nanoTime());
+      terms.onLeaderElected(view.term(), clock.nanoTime(), view.electionNanos());
     }
-    leadingTerm = view.role() == RoleKind.LEADER ? view.term() : 0;
-    if (actingTerm != 0 && actingTerm != leadingTerm) {
+    long newLeadingTerm = view.role() == RoleKind.LEADER ? view.term() : 0;
+    if (newLeadingTerm == leadingTerm) {
+      return;
+    }
+    leadingTerm = newLeadingTerm;
+    demoteLessor();
+    if (actingTerm != 0) {
       actingTerm = 0;
-      lessor.offerUrgent(new Lessor.Event.LeadershipEnded());
       monitor.offerUrgent(new ClusterMonitor.Event.LeadershipEnded());
+    }
+    if (leadingTerm != 0 && role.get().isPrimary()) {
+      lessorLeads = true;
+      lessor.offerUrgent(new Lessor.Event.Elected(leadingTerm));
     }
   }
 
@@ -57,17 +66,22 @@ public final class LeadershipNotifier {
       actingTerm = leadingTerm;
       monitor.offerUrgent(new ClusterMonitor.Event.LeadershipAcquired(actingTerm));
     }
-    boolean primary = role.get().isPrimary();
-    if (!primary && leasingTerm != 0) {
-      leasingTerm = 0;
-      lessor.offerUrgent(new Lessor.Event.LeadershipEnded());
-    } else if (primary && actingTerm > leasingTerm) {
+    if (!role.get().isPrimary()) {
+      demoteLessor();
+    } else if (actingTerm > leasingTerm) {
       leasingTerm = actingTerm;
+      lessorLeads = true;
       lessor.offerUrgent(
           new Lessor.Event.LeadershipAcquired(
-              actingTerm,
-              applied.timing().current().electionNanos(),
-              terms.longestRecentTermNanos()));
+              actingTerm, applied.timing().current().electionNanos(), terms.recentTerms()));
+    }
+  }
+
+  private void demoteLessor() {
+    leasingTerm = 0;
+    if (lessorLeads) {
+      lessorLeads = false;
+      lessor.offerUrgent(new Lessor.Event.LeadershipEnded());
     }
   }
 }

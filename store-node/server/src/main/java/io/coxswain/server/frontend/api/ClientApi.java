@@ -110,7 +110,14 @@ public final class ClientApi {
                     backend, access, writes, pipeline, txns, replies, limits, responseBudget),
                 new WatchService(backend, access, limits, measuring.clock()),
                 new LeaseService(
-                    backend, access, writes, pipeline, replies, randomness, responseBudget),
+                    backend,
+                    access,
+                    writes,
+                    pipeline,
+                    replies,
+                    randomness,
+                    measuring.clock(),
+                    responseBudget),
                 new ClusterService(backend, replies),
                 () ->
                     ServerInterceptors.intercept(

@@ -4,6 +4,7 @@ import io.coxswain.api.etcd.LeaseKeepAliveRequest;
 import io.coxswain.api.etcd.LeaseKeepAliveResponse;
 import io.coxswain.api.etcd.ResponseHeader;
 import io.coxswain.server.base.fault.RequestFailed;
+import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.frontend.api.access.Access;
 import io.coxswain.server.frontend.api.access.CallerIdentity;
 import io.coxswain.server.frontend.api.response.ChunkedResponses;
@@ -14,11 +15,18 @@ import io.coxswain.server.statemachine.contract.Faults;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
-/// Serves one `LeaseKeepAlive` stream and responds in request order. Called only on the client's
-/// event loop.
+/// Serves one `LeaseKeepAlive` stream. Called only on the client's event loop.
+///
+/// Responses are in request order, as in etcd, unless a renewal is overdue. The renewal of a lease
+/// that was just granted or revoked waits for the leader's disk, and the client's other leases must
+/// not expire behind it. The responses for one lease always stay in order.
 ///
 /// etcd's clients renew all their leases on one stream, and each renewal takes a round trip to a
 /// quorum. Renewals therefore run concurrently: in sequence, fifty leases at a round trip of 400 ms
@@ -29,7 +37,12 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
 
   static final int BORROWED_MAX = 1024;
 
+  /// After a renewal has waited this long, the responses for other leases may overtake it. This is
+  /// checked at the stream's next request or result, and clients repeat an unanswered renewal.
+  static final long OVERDUE_NANOS = 400_000_000L;
+
   private final RenewalPool pool;
+  private final Clock clock;
   private final Holder holder = ChunkedResponses.current().origin().holder();
 
   private final LongFunction<CompletableFuture<Long>> renew;
@@ -49,18 +62,21 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   private boolean clientDone;
   private boolean closed;
 
-  private record Renewal(long leaseId, ResponseHeader header, CompletableFuture<Long> seconds) {}
+  private record Renewal(
+      long leaseId, long receivedNanos, ResponseHeader header, CompletableFuture<Long> seconds) {}
 
   /// @param pool the renewal slots that all streams of this member share
   /// @param renew renews the lease with the given ID, and returns its TTL
   KeepAliveStream(
       RenewalPool pool,
+      Clock clock,
       LongFunction<CompletableFuture<Long>> renew,
       Access access,
       Headers headers,
       Replies replies,
       ServerCallStreamObserver<LeaseKeepAliveResponse> client) {
     this.pool = pool;
+    this.clock = clock;
     this.renew = renew;
     this.access = access;
     this.headers = headers;
@@ -89,7 +105,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
     CompletableFuture<Long> seconds =
         RequestFailed.catchRejection(
             () -> access.runIfAuthorized(caller, known, () -> renew.apply(known.getID())));
-    renewals.add(new Renewal(request.getID(), header, seconds));
+    renewals.add(new Renewal(request.getID(), clock.nanoTime(), header, seconds));
     if (!seconds.isDone()) {
       replies.whenCompleteOnLoop(seconds, (_, _) -> sendResponsesAndRequestNext());
     }
@@ -108,8 +124,8 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   }
 
   private void sendResponsesAndRequestNext() {
-    while (!renewals.isEmpty() && renewals.element().seconds().isDone()) {
-      respond(renewals.remove());
+    for (Renewal next = removeNextToSend(); next != null; next = removeNextToSend()) {
+      respond(next);
     }
     if (closed) {
       return;
@@ -120,6 +136,26 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
     } else if (client.isReady()) {
       requestNext();
     }
+  }
+
+  /// Removes the oldest completed renewal that only overdue renewals of other leases precede.
+  private @Nullable Renewal removeNextToSend() {
+    Set<Long> overdueLeases = new HashSet<>();
+    for (Iterator<Renewal> each = renewals.iterator(); each.hasNext(); ) {
+      Renewal renewal = each.next();
+      if (overdueLeases.contains(renewal.leaseId())) {
+        continue;
+      }
+      if (renewal.seconds().isDone()) {
+        each.remove();
+        return renewal;
+      }
+      if (clock.nanoTime() - renewal.receivedNanos() < OVERDUE_NANOS) {
+        break;
+      }
+      overdueLeases.add(renewal.leaseId());
+    }
+    return null;
   }
 
   private void respond(Renewal renewal) {

@@ -12,6 +12,7 @@ import io.coxswain.api.etcd.LeaseRevokeResponse;
 import io.coxswain.api.etcd.LeaseTimeToLiveRequest;
 import io.coxswain.api.etcd.LeaseTimeToLiveResponse;
 import io.coxswain.server.base.fault.RequestFailed;
+import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.base.world.Randomness;
 import io.coxswain.server.frontend.api.access.Access;
 import io.coxswain.server.frontend.api.access.CallerIdentity;
@@ -43,6 +44,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
   private final Replies replies;
   private final LeaseResponses responses;
   private final Randomness randomness;
+  private final Clock clock;
   private final RenewalPool renewalPool = new RenewalPool();
 
   LeaseService(
@@ -52,6 +54,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
       WritePipeline pipeline,
       Replies replies,
       Randomness randomness,
+      Clock clock,
       ResponseBudget budget) {
     this.leases = backend.leases();
     this.reads = backend.reads();
@@ -62,6 +65,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     this.headers = new Headers(backend.facts(), backend.kv());
     this.replies = replies;
     this.randomness = randomness;
+    this.clock = clock;
     this.responses = new LeaseResponses(leases, headers, budget, replies.loops());
   }
 
@@ -92,6 +96,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
       StreamObserver<LeaseKeepAliveResponse> client) {
     return new KeepAliveStream(
         renewalPool,
+        clock,
         id -> runIfPrimary(() -> leases.keepAlive(id)),
         access,
         headers,

@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /// Writes lease checkpoints (remaining TTLs) to the Raft log. Without them, a new leader resets
 /// every lease to its full TTL. With frequent leader changes, an abandoned lease would then never
@@ -15,7 +15,9 @@ import java.util.concurrent.CompletableFuture;
 /// etcd's feature gate `LeaseCheckpoint` is on. Confined to the lessor's lane.
 ///
 /// Invariant: a renewal is acknowledged only after every earlier checkpoint of its lease has been
-/// cleared in the Raft log.
+/// cleared in the Raft log. A lease that has a checkpoint has therefore not been renewed since, and
+/// a new leader may subtract the time that has passed. It does so for short terms ([RecentTerms]),
+/// whose leaders only write a first checkpoint and cannot count it down.
 final class Checkpoints {
 
   /// The interval between checkpoint rounds when the feature gate is on.
@@ -24,6 +26,10 @@ final class Checkpoints {
   /// With the feature gate on, a lease is checkpointed once it would gain this many seconds from a
   /// leader change. A lease that is renewed at shorter intervals never needs a checkpoint.
   static final long SURPLUS_SECONDS_MIN = 60;
+
+  /// After short terms, a checkpoint is replaced only if that lowers it by more than this. Each
+  /// replacement gives the lease more time, because it is rounded up and includes the extension.
+  private static final long SHORT_TERMS_SURPLUS_SECONDS = 5;
 
   private static final long NANOS = 1_000_000_000L;
 
@@ -50,7 +56,8 @@ final class Checkpoints {
   private final Map<Long, Lease> checkpointed = new HashMap<>();
 
   private long termStartNanos;
-  private long recentTermNanos = Long.MAX_VALUE;
+  private RecentTerms terms = new RecentTerms(Long.MAX_VALUE, 0, 0);
+  private long lastRoundNanos;
   private long roundAtNanos = Long.MAX_VALUE;
 
   Checkpoints(LeaseStore leaseStore, LeaseRaftOperations authority, Clock clock, boolean enabled) {
@@ -58,32 +65,40 @@ final class Checkpoints {
     this.authority = authority;
     this.clock = clock;
     this.enabled = enabled;
+    this.lastRoundNanos = clock.nanoTime();
   }
 
-  /// Returns the remaining TTL that a new leader assigns to a lease.
-  long initialTtlSeconds(Lease lease) {
-    long remaining = lease.remainingSeconds();
-    if (remaining == 0) {
-      return lease.ttlSeconds();
+  /// Returns the remaining TTL that a new leader assigns to a lease. It is negative if the lease
+  /// expired during earlier terms. Call [#onLeadershipAcquired] first.
+  long initialTtlNanos(Lease lease) {
+    long ttl = Expiry.cappedTtlNanos(lease.ttlSeconds());
+    long checkpoint = Expiry.cappedTtlNanos(lease.remainingSeconds());
+    if (checkpoint == 0) {
+      return ttl;
     }
+    long now = clock.nanoTime();
+    long remaining =
+        Math.min(checkpoint, ttl) - terms.shortNanosAfter(lease.checkpointedNanos(now));
     // The checkpoint may belong to an earlier lease with the same ID, so give the lease at least
     // its TTL minus its age. Skip this safeguard if the LeaseCheckpoint feature gate is on. A
     // restarted member does not know the lease's age, so the safeguard would make it ignore the
     // checkpoint.
-    long unexpired = enabled ? 0 : lease.ttlSeconds() - lease.ageNanos(clock.nanoTime()) / NANOS;
-    return Math.min(Math.max(remaining, unexpired), lease.ttlSeconds());
+    return enabled ? remaining : Math.max(remaining, ttl - lease.ageNanos(now));
   }
 
-  /// Starts checkpointing when this member becomes leader.
-  ///
-  /// @param recentTermNanos how long the recent leaders lasted; `Long.MAX_VALUE` if unknown
-  void onLeadershipAcquired(long recentTermNanos) {
+  /// Starts checkpointing when this leader has applied all entries of earlier terms.
+  void onLeadershipAcquired(RecentTerms recent) {
     leaseStore.all().stream()
         .filter(lease -> lease.remainingSeconds() > 0)
         .forEach(this::markCheckpointed);
-    this.recentTermNanos = recentTermNanos;
+    terms = recent;
     termStartNanos = clock.nanoTime();
-    scheduleNextRound(termStartNanos, leaseStore.size());
+    if (terms.areShort()) {
+      // This term may be short too, so do not wait longer than the rate limit requires.
+      roundAtNanos = lastRoundNanos + leaseStore.size() * NANOS_PER_LEASE;
+    } else {
+      scheduleNextRound(termStartNanos, leaseStore.size());
+    }
   }
 
   void onLeadershipLost() {
@@ -106,8 +121,8 @@ final class Checkpoints {
   }
 
   private boolean isLeadershipUnstable(long now) {
-    return recentTermNanos != Long.MAX_VALUE
-        && (now - termStartNanos) / STABLE_TERMS < recentTermNanos;
+    return terms.longestNanos() != Long.MAX_VALUE
+        && (now - termStartNanos) / STABLE_TERMS < terms.longestNanos();
   }
 
   /// Proposes checkpoints if a round is due. A lost checkpoint is proposed again in the next round.
@@ -118,6 +133,7 @@ final class Checkpoints {
     if (roundAtNanos == Long.MAX_VALUE || now - roundAtNanos < 0) {
       return;
     }
+    lastRoundNanos = now;
     scheduleNextRound(now, tracked.size());
     if (!isLeadershipUnstable(now)) {
       checkpointed.values().removeIf(lease -> leaseStore.find(lease.id()) != lease);
@@ -126,10 +142,10 @@ final class Checkpoints {
     for (Lease lease : tracked) {
       long left = Math.ceilDiv(lease.deadlineNanos() - now, NANOS);
       if (lease.remainingSeconds() > 0 && checkpointed.get(lease.id()) != lease) {
-        due.add(newCheckpoint(lease, 0)); // clear the checkpoint of an earlier lease with this ID
+        due.add(newCheckpoint(lease.id(), 0)); // it belongs to an earlier lease with this ID
       } else if (left > 0 && needsCheckpoint(lease, left, now)) {
         markCheckpointed(lease);
-        due.add(newCheckpoint(lease, left));
+        due.add(newCheckpoint(lease.id(), Math.min(left, lease.ttlSeconds())));
       }
     }
     if (!due.isEmpty()) {
@@ -140,30 +156,39 @@ final class Checkpoints {
   private boolean needsCheckpoint(Lease lease, long leftSeconds, long now) {
     long written = lease.remainingSeconds() > 0 ? lease.remainingSeconds() : lease.ttlSeconds();
     long surplus = Math.min(written, Expiry.TRACKED_TTL_SECONDS_MAX) - leftSeconds;
-    boolean outlivesLeaders =
-        isLeadershipUnstable(now) && lease.ttlSeconds() > recentTermNanos / NANOS / 2;
-    return outlivesLeaders ? surplus > 0 : enabled && surplus >= SURPLUS_SECONDS_MIN;
+    if (!isLeadershipUnstable(now) || lease.ttlSeconds() <= terms.longestNanos() / NANOS / 2) {
+      return enabled && surplus >= SURPLUS_SECONDS_MIN;
+    }
+    return terms.areShort()
+        ? lease.remainingSeconds() == 0 || surplus > SHORT_TERMS_SURPLUS_SECONDS
+        : surplus > 0;
   }
 
-  /// Clears all checkpoints proposed so far for these leases. Usually there are none, and the
-  /// future is already complete. Call [#onClearFailed] if it fails.
-  CompletableFuture<Void> clear(Collection<Lease> renewed) {
+  /// Returns the checkpoints that clear all those proposed so far for these leases. Usually there
+  /// are none. Call [#onClearFailed] if they may not have been committed.
+  ///
+  /// @param earlierTermsApplied if false, an earlier leader may have checkpointed any lease
+  List<LeaseCheckpoint> clear(Collection<Long> renewedIds, boolean earlierTermsApplied) {
     List<LeaseCheckpoint> cleared = new ArrayList<>();
-    for (Lease lease : renewed) {
-      if (checkpointed.remove(lease.id()) != null || lease.remainingSeconds() > 0) {
-        cleared.add(newCheckpoint(lease, 0));
+    for (long id : renewedIds) {
+      Lease lease = leaseStore.find(id);
+      boolean mayHaveCheckpoint =
+          lease == null
+              ? checkpointed.containsKey(id)
+              : checkpointed.remove(id) != null || lease.remainingSeconds() > 0;
+      if (mayHaveCheckpoint || !earlierTermsApplied) {
+        cleared.add(newCheckpoint(id, 0));
       }
     }
-    return cleared.isEmpty()
-        ? CompletableFuture.completedFuture(null)
-        : authority.applyCheckpoints(cleared);
+    return cleared;
   }
 
-  /// Records that these leases may still have a checkpoint, applied or in flight, because [#clear]
-  /// has failed.
-  void onClearFailed(Collection<Lease> uncleared) {
-    if (enabled || recentTermNanos != Long.MAX_VALUE) {
-      uncleared.forEach(this::markCheckpointed);
+  /// Records that these leases may still have a checkpoint, applied or in flight.
+  void onClearFailed(Collection<Long> renewedIds) {
+    if (enabled || terms.longestNanos() != Long.MAX_VALUE) {
+      renewedIds.stream()
+          .flatMap(id -> Stream.ofNullable(leaseStore.find(id)))
+          .forEach(this::markCheckpointed);
     }
   }
 
@@ -171,7 +196,7 @@ final class Checkpoints {
     checkpointed.put(lease.id(), lease);
   }
 
-  private static LeaseCheckpoint newCheckpoint(Lease lease, long remainingSeconds) {
-    return LeaseCheckpoint.newBuilder().setID(lease.id()).setRemainingTTL(remainingSeconds).build();
+  private static LeaseCheckpoint newCheckpoint(long id, long remainingSeconds) {
+    return LeaseCheckpoint.newBuilder().setID(id).setRemainingTTL(remainingSeconds).build();
   }
 }

@@ -78,13 +78,13 @@ final class Expiry {
 
   /// Starts tracking lease deadlines when this member becomes leader.
   ///
-  /// @param seconds returns the remaining TTL of a lease
+  /// @param remainingNanos returns the remaining TTL of a lease, which may be negative
   /// @param extensionNanos extra time that is added to every deadline
-  void startTracking(ToLongFunction<Lease> seconds, long extensionNanos) {
+  void startTracking(ToLongFunction<Lease> remainingNanos, long extensionNanos) {
     stopTracking();
     tracking = true;
     for (Lease lease : leaseStore.all()) {
-      track(lease, cappedTtlNanos(seconds.applyAsLong(lease)) + extensionNanos);
+      track(lease, remainingNanos.applyAsLong(lease) + extensionNanos);
     }
   }
 
@@ -109,7 +109,7 @@ final class Expiry {
         untrack(id);
         continue;
       }
-      lease.recordFirstSeen(clock.nanoTime());
+      lease.recordChange(clock.nanoTime());
       if (tracking && tracked.get(id) != lease) {
         untrack(id);
         track(lease, cappedTtlNanos(lease.ttlSeconds()));
@@ -120,10 +120,11 @@ final class Expiry {
 
   /// Extends the deadline to the full TTL after `fromNanos`. Never shortens it.
   void renew(Lease lease, long fromNanos) {
-    long deadline = fromNanos + cappedTtlNanos(lease.ttlSeconds());
-    if (deadline - lease.deadlineNanos() > 0) {
-      lease.setDeadlineNanos(deadline);
-    }
+    lease.extendDeadline(fromNanos + cappedTtlNanos(lease.ttlSeconds()));
+  }
+
+  boolean isTracking() {
+    return tracking;
   }
 
   Collection<Lease> trackedLeases() {
@@ -217,7 +218,7 @@ final class Expiry {
   }
 
   private void track(Lease lease, long ttlNanos) {
-    lease.setDeadlineNanos(clock.nanoTime() + ttlNanos);
+    lease.extendDeadline(clock.nanoTime() + ttlNanos);
     tracked.put(lease.id(), lease);
     checks.add(new ExpiryCheck(lease, lease.deadlineNanos()));
   }
@@ -244,11 +245,11 @@ final class Expiry {
 
   /// Whether this lease object is still tracked. The comparison is by identity, because a new lease
   /// can reuse the ID of a revoked one.
-  private boolean isTracked(Lease lease) {
+  boolean isTracked(Lease lease) {
     return tracked.get(lease.id()) == lease;
   }
 
-  private static long cappedTtlNanos(long ttlSeconds) {
+  static long cappedTtlNanos(long ttlSeconds) {
     return Math.min(ttlSeconds, TRACKED_TTL_SECONDS_MAX) * NANOS;
   }
 

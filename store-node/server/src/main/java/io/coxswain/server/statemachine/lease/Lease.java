@@ -29,10 +29,15 @@ final class Lease {
   /// The expiry time on the monotonic clock. It is never earlier than promised to any client.
   private volatile long deadlineNanos;
 
+  private boolean hasDeadline;
+
   /// The time at which the local lessor first saw the lease. Confined to the lessor's lane.
   private long seenNanos;
 
   private boolean seen;
+
+  /// The time at which the local lessor last saw a grant or checkpoint. Confined to its lane.
+  private long changedNanos;
 
   Lease(long id, long ttlSeconds, long remainingSeconds, String owner) {
     this.owner = OWNERS.intern(owner);
@@ -83,12 +88,24 @@ final class Lease {
     remainingSeconds = seconds;
   }
 
-  /// Records when the lessor first saw this lease. Later calls have no effect.
-  void recordFirstSeen(long nowNanos) {
+  /// Records that the lessor has seen a grant or a checkpoint of this lease.
+  void recordChange(long nowNanos) {
+    changedNanos = nowNanos;
+    recordFirstSeen(nowNanos);
+  }
+
+  private void recordFirstSeen(long nowNanos) {
     if (!seen) {
       seen = true;
       seenNanos = nowNanos;
+      changedNanos = nowNanos;
     }
+  }
+
+  /// An upper bound of the time at which the current checkpoint was proposed.
+  long checkpointedNanos(long nowNanos) {
+    recordFirstSeen(nowNanos);
+    return changedNanos;
   }
 
   /// A lower bound of the time since the grant.
@@ -101,7 +118,11 @@ final class Lease {
     return deadlineNanos;
   }
 
-  void setDeadlineNanos(long nanos) {
-    deadlineNanos = nanos;
+  /// Moves the deadline to the given time, unless it is already later.
+  void extendDeadline(long nanos) {
+    if (!hasDeadline || nanos - deadlineNanos > 0) {
+      hasDeadline = true;
+      deadlineNanos = nanos;
+    }
   }
 }

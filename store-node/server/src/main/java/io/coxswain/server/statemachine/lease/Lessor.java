@@ -1,14 +1,13 @@
 package io.coxswain.server.statemachine.lease;
 
 import io.coxswain.api.error.WireError;
-import io.coxswain.server.base.fault.RequestFailed;
+import io.coxswain.api.etcd.LeaseCheckpoint;
 import io.coxswain.server.base.lane.Lane;
 import io.coxswain.server.base.lane.Mailbox;
 import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.limits.pacing.Pacing;
 import io.coxswain.server.statemachine.lease.LeaseReads.TimeToLive;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,25 +17,31 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /// The lane that manages lease deadlines. On the leader, it renews leases, reports their remaining
 /// TTL and proposes the revocation of expired ones. On other members it is idle.
 ///
 /// If a keep-alive returns TTL t, the lease is guaranteed to last t seconds from the request, even
-/// across leader changes. To ensure this, each renewal is acknowledged only after a new ReadIndex
-/// round has confirmed this member's leadership. Any later leader is thus elected after the renewal
-/// arrived, and resets the lease to its full TTL or to its checkpoint ([Checkpoints]). That leader
-/// also adds one election timeout, for the time in which clients could not renew.
+/// across leader changes. To ensure this, each renewal is acknowledged only after a quorum has
+/// confirmed this member's leadership. Any later leader is thus elected after the renewal arrived,
+/// and resets the lease to its full TTL or to its checkpoint ([Checkpoints]). That leader also adds
+/// one election timeout, for the time in which clients could not renew.
+///
+/// A renewal needs a quorum, but not this member's disk or applier. The applied state may lag, so it
+/// decides at once only if it has the lease and the Raft log has no unapplied revocation of it. Any
+/// other request waits until the committed entries are applied.
 public final class Lessor implements Lane<Lessor.Event> {
 
   /// A message in the lessor's mailbox.
   public sealed interface Event {
-    /// This member has become the leader of `term` and has applied all entries of earlier terms.
+    /// This member has become the leader of `term`. It renews leases from now on.
+    record Elected(long term) implements Event {}
+
+    /// This member leads `term` and has applied all entries of earlier terms, so it knows all
+    /// checkpoints. It expires leases from now on.
     ///
     /// @param extensionNanos the current election timeout, which is added to every lease
-    /// @param recentTermNanos how long the recent leaders lasted; `Long.MAX_VALUE` if unknown
-    record LeadershipAcquired(long term, long extensionNanos, long recentTermNanos)
+    record LeadershipAcquired(long term, long extensionNanos, RecentTerms recentTerms)
         implements Event {}
 
     /// This member has lost leadership.
@@ -49,7 +54,7 @@ public final class Lessor implements Lane<Lessor.Event> {
     record RequestReceived(LessorRequest request) implements Event {}
   }
 
-  /// The maximum number of requests that wait for a leadership confirmation. The same limit applies
+  /// The maximum number of requests that wait for Raft or the applier. The same limit applies
   /// separately to renewals that wait for a revocation.
   static final int PENDING_REQUESTS_MAX = 65_536;
 
@@ -64,18 +69,18 @@ public final class Lessor implements Lane<Lessor.Event> {
   /// The term that this member leads; 0 if it is not the leader.
   private long term;
 
-  /// A batch of requests, and the leadership confirmation that started after they arrived.
-  private record Round(List<LessorRequest> requests, CompletableFuture<Void> confirmed) {}
-
-  /// The in-flight leadership confirmations, oldest first. Rounds overlap, so that a request waits
-  /// for only one round trip. They finish in order, because each relies on the earlier rounds to
-  /// have cleared their lease checkpoints.
-  private final ArrayDeque<Round> rounds = new ArrayDeque<>();
-
+  /// Requests for the next leadership confirmation.
   private List<LessorRequest> waiting = new ArrayList<>();
 
-  /// The number of requests in `rounds` and `waiting`.
-  private int unconfirmed;
+  /// Requests whose leadership confirmation has started. Each round relies on the earlier ones to
+  /// have cleared their lease checkpoints.
+  private final RequestRounds confirming = new RequestRounds(this::wake);
+
+  /// Confirmed requests that wait for the applier.
+  private final RequestRounds catchingUp = new RequestRounds(this::wake);
+
+  /// Time-to-live requests that wait until this leader has set the deadlines.
+  private final List<LessorRequest> earlyInspections = new ArrayList<>();
 
   /// Renewals that arrived after their lease's revocation was proposed. They complete with TTL 0
   /// once it is applied.
@@ -142,11 +147,14 @@ public final class Lessor implements Lane<Lessor.Event> {
   @Override
   public void on(Event event) {
     switch (event) {
-      case Event.LeadershipAcquired(long newTerm, long extensionNanos, long recentTermNanos) -> {
-        demote();
-        term = newTerm;
-        expiry.startTracking(checkpoints::initialTtlSeconds, extensionNanos);
-        checkpoints.onLeadershipAcquired(recentTermNanos);
+      case Event.Elected(long newTerm) -> lead(newTerm);
+      case Event.LeadershipAcquired(long newTerm, long extensionNanos, RecentTerms recent) -> {
+        lead(newTerm);
+        processLeaseChanges();
+        checkpoints.onLeadershipAcquired(recent);
+        expiry.startTracking(checkpoints::initialTtlNanos, extensionNanos);
+        waiting.addAll(earlyInspections);
+        earlyInspections.clear();
       }
       case Event.LeadershipEnded _ -> demote();
       case Event.LessorWakeup _ -> {}
@@ -157,37 +165,33 @@ public final class Lessor implements Lane<Lessor.Event> {
   @Override
   public void endOfTurn() {
     processLeaseChanges();
-    while (!rounds.isEmpty() && rounds.element().confirmed().isDone()) {
-      failureOf(rounds.element().confirmed())
-          .ifPresentOrElse(
-              this::failConfirmationRounds, () -> removeOldestRound().forEach(this::respond));
-    }
+    confirming.finish(
+        this::onConfirmed,
+        (failed, error) -> {
+          checkpoints.onClearFailed(renewedIds(failed));
+          fail(failed, error);
+        });
+    catchingUp.finish(requests -> requests.forEach(this::respond), Lessor::fail);
     if (!waiting.isEmpty()) {
       List<LessorRequest> inRound = waiting;
       waiting = new ArrayList<>();
-      CompletableFuture<Void> round =
-          checkpoints.clear(leasesToRenew(inRound)).thenCompose(_ -> authority.confirmLeadership());
-      rounds.add(new Round(inRound, round));
-      // `rounds` must hold `round` itself, not the future that whenComplete returns. That second
-      // future completes only after wake() has run, so the woken lane could find it incomplete.
-      var _ = round.whenComplete((_, _) -> wake());
+      List<LeaseCheckpoint> cleared = checkpoints.clear(renewedIds(inRound), expiry.isTracking());
+      confirming.add(inRound, authority.confirmLeadership(term, cleared));
     }
   }
 
-  private List<LessorRequest> removeOldestRound() {
-    List<LessorRequest> requests = rounds.remove().requests();
-    unconfirmed -= requests.size();
-    return requests;
-  }
-
-  /// Fails the requests of all in-flight leadership confirmations, after the oldest has failed. The
-  /// later ones must fail too, because they rely on the oldest to have cleared its lease
-  /// checkpoints.
-  private void failConfirmationRounds(WireError error) {
-    while (!rounds.isEmpty()) {
-      List<LessorRequest> failed = removeOldestRound();
-      checkpoints.onClearFailed(leasesToRenew(failed));
-      failed.forEach(request -> request.fail(error));
+  private void onConfirmed(List<LessorRequest> requests) {
+    List<LessorRequest> undecided = new ArrayList<>();
+    for (LessorRequest request : requests) {
+      // Check the Raft log first, because the applier may apply a revocation between the checks.
+      if (authority.hasNoUnappliedRevocation(request.id()) && leaseStore.exists(request.id())) {
+        respond(request);
+      } else {
+        undecided.add(request);
+      }
+    }
+    if (!undecided.isEmpty()) {
+      catchingUp.add(undecided, authority.awaitCommittedEntries());
     }
   }
 
@@ -210,22 +214,16 @@ public final class Lessor implements Lane<Lessor.Event> {
     checkpoints.proposeIfDue(term, expiry.trackedLeases());
   }
 
-  private List<Lease> leasesToRenew(List<LessorRequest> requests) {
+  private static List<Long> renewedIds(List<LessorRequest> requests) {
     return requests.stream()
         .filter(LessorRequest.Renew.class::isInstance)
-        .flatMap(renewal -> Stream.ofNullable(leaseStore.find(renewal.id())))
+        .map(LessorRequest::id)
         .distinct()
         .toList();
   }
 
-  private static Optional<WireError> failureOf(CompletableFuture<Void> round) {
-    if (!round.isCompletedExceptionally()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        round.exceptionNow() instanceof RequestFailed refused
-            ? refused.error()
-            : WireError.NOT_LEADER);
+  private static void fail(List<LessorRequest> requests, WireError error) {
+    requests.forEach(request -> request.fail(error));
   }
 
   private void wake() {
@@ -241,17 +239,23 @@ public final class Lessor implements Lane<Lessor.Event> {
   private void queueForConfirmation(LessorRequest request) {
     if (term == 0) {
       request.fail(WireError.NOT_LEADER);
-    } else if (unconfirmed >= PENDING_REQUESTS_MAX) {
+    } else if (pendingRequestCount() >= PENDING_REQUESTS_MAX) {
       request.fail(WireError.TOO_MANY_REQUESTS);
+    } else if (request instanceof LessorRequest.Renew renewal) {
+      waiting.add(renewal);
+      // Renew before the confirmation, so that the lease cannot expire during the round.
+      // Extending a lease is always safe.
+      renewIfAlive(renewal);
     } else {
-      waiting.add(request);
-      unconfirmed++;
-      if (request instanceof LessorRequest.Renew renewal) {
-        // Renew before the confirmation, so that the lease cannot expire during the round.
-        // Extending a lease is always safe.
-        renewIfAlive(renewal);
-      }
+      (expiry.isTracking() ? waiting : earlyInspections).add(request);
     }
+  }
+
+  private int pendingRequestCount() {
+    return waiting.size()
+        + earlyInspections.size()
+        + confirming.requestCount()
+        + catchingUp.requestCount();
   }
 
   private void respond(LessorRequest request) {
@@ -282,7 +286,11 @@ public final class Lessor implements Lane<Lessor.Event> {
     if (lease == null) {
       return Optional.empty();
     }
-    long left = Math.max(0, (lease.deadlineNanos() - clock.nanoTime()) / 1_000_000_000L);
+    // A lease that the applier has granted during this turn has no deadline yet.
+    long left =
+        expiry.isTracked(lease)
+            ? Math.max(0, (lease.deadlineNanos() - clock.nanoTime()) / 1_000_000_000L)
+            : lease.ttlSeconds();
     return Optional.of(new TimeToLive(left, lease.ttlSeconds()));
   }
 
@@ -305,19 +313,26 @@ public final class Lessor implements Lane<Lessor.Event> {
     }
   }
 
+  private void lead(long newTerm) {
+    if (term != newTerm) {
+      demote();
+      term = newTerm;
+    }
+  }
+
   private void demote() {
     term = 0;
     expiry.stopTracking();
     checkpoints.onLeadershipLost();
-    List<LessorRequest> unanswered = new ArrayList<>();
-    rounds.forEach(round -> unanswered.addAll(round.requests()));
+    List<LessorRequest> unanswered = catchingUp.removeAll();
+    unanswered.addAll(confirming.removeAll());
     unanswered.addAll(waiting);
+    unanswered.addAll(earlyInspections);
     lateRenewals.values().forEach(unanswered::addAll);
-    rounds.clear();
-    unconfirmed = 0;
     waiting = new ArrayList<>();
+    earlyInspections.clear();
     lateRenewals.clear();
     lateRenewalCount = 0;
-    unanswered.forEach(request -> request.fail(WireError.NOT_LEADER));
+    fail(unanswered, WireError.NOT_LEADER);
   }
 }

@@ -28,11 +28,11 @@ public final class SimulatedCall {
   private final ServerMethodDefinition<Message, Message> method;
   private final Receiver receiver;
   private final SeededRandomness random;
-  private final long readNanosMax;
   private final Queue<Message> requests = new ArrayDeque<>();
   private final Queue<Runnable> unread = new ArrayDeque<>();
   private ServerCall.Listener<Message> listener = new ServerCall.Listener<>() {};
   private ByteString partial = ByteString.EMPTY;
+  private long readNanosMax;
   private long demand;
   private boolean halfCloseDue;
   private boolean closed;
@@ -68,6 +68,11 @@ public final class SimulatedCall {
       ChunkSink.OPENING.remove();
     }
     listener.onReady();
+  }
+
+  /// Rules out long delays before the client reads.
+  public void readPromptly() {
+    readNanosMax = FAST_NANOS;
   }
 
   public void send(Message request) {

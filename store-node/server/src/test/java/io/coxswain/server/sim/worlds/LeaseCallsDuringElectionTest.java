@@ -5,23 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.api.etcd.LeaseGrantRequest;
 import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
-import io.coxswain.server.statemachine.contract.Faults;
 import io.coxswain.server.statemachine.contract.RequestKind;
-import io.grpc.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/// Clients retry a lease call only if it fails with `UNAVAILABLE`.
+/// A failed renewal closes the client's keep-alive stream, so members resend lease calls themselves.
 class LeaseCallsDuringElectionTest {
   private static final long LEASE = 1;
 
   private final TunedCluster tuned = new TunedCluster(3);
 
   @Test
-  void callsThatReachAFormerLeaderCanBeRetried() {
+  void noCallFailsDuringALeaderTransfer() {
     SimulatedCluster cluster = tuned.cluster;
     var granted =
         tuned
@@ -48,9 +46,6 @@ class LeaseCallsDuringElectionTest {
     }
     cluster.await("all calls end", () -> calls.stream().allMatch(CompletableFuture::isDone));
 
-    assertThat(calls)
-        .filteredOn(CompletableFuture::isCompletedExceptionally)
-        .map(call -> Faults.toStatus(call.exceptionNow()).getCode())
-        .containsOnly(Status.Code.UNAVAILABLE);
+    assertThat(calls).isNotEmpty().noneMatch(CompletableFuture::isCompletedExceptionally);
   }
 }

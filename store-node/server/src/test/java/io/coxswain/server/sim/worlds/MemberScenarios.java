@@ -3,6 +3,7 @@ package io.coxswain.server.sim.worlds;
 import io.coxswain.server.cluster.consensus.ConsensusLoopTest;
 import io.coxswain.server.cluster.consensus.RequestIdsTest;
 import io.coxswain.server.node.ApplyListenerTest;
+import io.coxswain.server.statemachine.lease.CheckpointsTest;
 import io.coxswain.server.statemachine.lease.LessorTest;
 import io.coxswain.server.storage.wal.LogWriterTest;
 import java.io.IOException;
@@ -17,10 +18,13 @@ public final class MemberScenarios implements LongConsumer {
     new ApplyListenerTest().aMemberStopsWhenItAppliesItsOwnRemoval();
     new LessorTest().aRenewalIsAnsweredAfterARoundAndCountsFromWhenItWasAsked();
     new LessorTest().aRenewalThatComesTooLateIsAnsweredWhenTheLeaseIsGone();
+    new CheckpointsTest().aNewLeaderClearsACheckpointThatItMayNotHaveApplied();
     new ConsensusLoopTest().anFsyncDoesNotReleaseTheVoteOfALaterBatch();
     new ConsensusLoopTest().whatADeposedLeaderWantsIsNotPassedOnToTheNext();
     runLogWriterTest();
     runRequestIdsTest();
+    new LeasesOnAStalledLeaderTest().aRenewalThatWaitsForItsGrantDoesNotHoldUpTheStream("wal");
+    new LeasesOnAStalledLeaderTest().theExpiryOfARevokedLeaseSparesANewLeaseWithItsId("wal");
     new SingleMemberGuardTest().itStopsBeforeItServesAnybody();
     new SingleMemberGuardTest().cutOffItFoundsAgainAndStopsAtTheFirstCall();
     new FeatureLevelTest()

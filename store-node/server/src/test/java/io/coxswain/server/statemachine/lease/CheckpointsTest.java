@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-class CheckpointsTest extends LessorFixture {
+public class CheckpointsTest extends LessorFixture {
 
   @Test
   void theNextLeaderGoesByTheLastCheckpoint() {
@@ -35,13 +35,13 @@ class CheckpointsTest extends LessorFixture {
     pass(60);
     CompletableFuture<Long> failing = lessor.renew(1);
     settle();
-    member.applied.completeExceptionally(new RequestFailed(WireError.TIMEOUT));
+    member.rounds.getLast().completeExceptionally(new RequestFailed(WireError.TIMEOUT));
     settle();
     assertThat(failure(failing)).isEqualTo(WireError.TIMEOUT);
 
     CompletableFuture<Long> renewal = lessor.renew(1);
     settle();
-    assertThat(member.rounds).isEmpty();
+    assertThat(renewal).isNotDone();
     assertThat(applyCheckpoints()).containsExactly("1: 3540", "1: 0", "1: 0");
     member.confirm();
     settle();
@@ -108,13 +108,64 @@ class CheckpointsTest extends LessorFixture {
     assertThat(member.revoked).isEmpty();
   }
 
+  @Test
+  public void aNewLeaderClearsACheckpointThatItMayNotHaveApplied() {
+    grant(1, 100);
+    elect(5);
+    CompletableFuture<Long> renewal = lessor.renew(1);
+    settle();
+    member.confirm();
+    book.checkpoint(batch, 1, 5);
+    lead(5);
+    pass(50);
+
+    assertThat(renewal).isCompletedWithValue(100L);
+    assertThat(member.revoked).isEmpty();
+    assertThat(applyCheckpoints()).as("the proposed checkpoints").containsExactly("1: 0");
+  }
+
+  @Test
+  void afterShortTermsALeaderWritesAFirstCheckpointAtOnce() {
+    grant(1, 10);
+    pass(2);
+    long now = clock.nanoTime();
+    lead(5, new RecentTerms(SECOND, now - 2 * SECOND, now - SECOND));
+    assertThat(applyCheckpoints()).containsExactly("1: 10");
+
+    pass(3);
+    assertThat(member.checkpoints).isEmpty();
+  }
+
+  /// Of 20 s since the checkpoint, only the 6 s of the short terms count.
+  @Test
+  void aNewLeaderSubtractsTheShortTermsSinceACheckpoint() {
+    grant(1, 100);
+    book.checkpoint(batch, 1, 10);
+    book.notifyListener();
+    settle();
+    pass(20);
+    grant(2, 100);
+    book.checkpoint(batch, 2, 10);
+    long now = clock.nanoTime();
+    lead(5, new RecentTerms(SECOND, now - 7 * SECOND, now - SECOND));
+
+    pass(4);
+    assertThat(member.revoked).isEmpty();
+    pass(ELECTION_SECONDS);
+    assertThat(member.revoked).containsExactly(1L);
+    revoke(1);
+    pass(5);
+    assertThat(member.revoked).containsExactly(1L);
+    pass(1);
+    assertThat(member.revoked).containsExactly(1L, 2L);
+  }
+
   /// Those that were proposed, as text.
   private List<String> applyCheckpoints() {
     List<LeaseCheckpoint> proposed = List.copyOf(member.checkpoints);
     member.checkpoints.clear();
     proposed.forEach(one -> book.checkpoint(batch, one.getID(), one.getRemainingTTL()));
     book.notifyListener();
-    member.applied.complete(null);
     settle();
     return proposed.stream().map(one -> one.getID() + ": " + one.getRemainingTTL()).toList();
   }

@@ -10,12 +10,15 @@ import io.coxswain.server.limits.memory.MemoryPlan;
 import io.coxswain.server.limits.pacing.FakePacing;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// A leader's lessor, its clock, and a log that applies what the test lets it apply.
 abstract class LessorFixture {
+  static final long SECOND = 1_000_000_000L;
   static final long ELECTION_SECONDS = 1;
   static final Duration RETRY = Duration.ofSeconds(3);
 
@@ -37,9 +40,18 @@ abstract class LessorFixture {
   }
 
   void lead(long term, long recentTermNanos) {
-    crank.offer(
-        new Lessor.Event.LeadershipAcquired(
-            term, ELECTION_SECONDS * 1_000_000_000L, recentTermNanos));
+    lead(term, new RecentTerms(recentTermNanos, 0, 0));
+  }
+
+  void lead(long term, RecentTerms recent) {
+    elect(term);
+    crank.offer(new Lessor.Event.LeadershipAcquired(term, ELECTION_SECONDS * SECOND, recent));
+    settle();
+  }
+
+  /// Makes this member a leader that has not applied its first entry.
+  void elect(long term) {
+    crank.offer(new Lessor.Event.Elected(term));
     settle();
   }
 
@@ -77,13 +89,25 @@ abstract class LessorFixture {
     final List<String> revocations = new ArrayList<>();
     final List<Long> revoked = new ArrayList<>();
     final List<LeaseCheckpoint> checkpoints = new ArrayList<>();
-    CompletableFuture<Void> applied = new CompletableFuture<>();
+    final Set<Long> unappliedRevocations = new HashSet<>();
+    CompletableFuture<Void> applied = CompletableFuture.completedFuture(null);
 
     @Override
-    public CompletableFuture<Void> confirmLeadership() {
+    public CompletableFuture<Void> confirmLeadership(long term, List<LeaseCheckpoint> proposed) {
+      checkpoints.addAll(proposed);
       CompletableFuture<Void> round = new CompletableFuture<>();
       rounds.add(round);
       return round;
+    }
+
+    @Override
+    public boolean hasNoUnappliedRevocation(long leaseId) {
+      return !unappliedRevocations.contains(leaseId);
+    }
+
+    @Override
+    public CompletableFuture<Void> awaitCommittedEntries() {
+      return applied;
     }
 
     @Override
@@ -95,13 +119,6 @@ abstract class LessorFixture {
     @Override
     public void proposeCheckpoints(long term, List<LeaseCheckpoint> proposed) {
       checkpoints.addAll(proposed);
-    }
-
-    @Override
-    public CompletableFuture<Void> applyCheckpoints(List<LeaseCheckpoint> proposed) {
-      checkpoints.addAll(proposed);
-      applied = new CompletableFuture<>();
-      return applied;
     }
 
     void confirm() {

@@ -60,7 +60,7 @@ public class LessorTest extends LessorFixture {
   void theEndOfARoundIsNoticedHoweverFastTheLaneIs() {
     Lessor fast = new Lessor(new RunningMailbox(), book, member, clock, () -> RETRY, false, pacing);
     crank.run(fast);
-    crank.offer(new Lessor.Event.LeadershipAcquired(5, 0, Long.MAX_VALUE));
+    crank.offer(new Lessor.Event.Elected(5));
     CompletableFuture<Long> renewal = fast.renew(1);
     settle();
     member.confirm();
@@ -140,6 +140,51 @@ public class LessorTest extends LessorFixture {
     member.confirm();
     settle();
     assertThat(renewal).isCompletedWithValue(10L);
+  }
+
+  @Test
+  void onlyRequestsThatAnUnappliedEntryMayAffectWaitForTheApplier() {
+    lead(5);
+    grant(1, 10);
+    grant(2, 10);
+    member.applied = new CompletableFuture<>();
+    member.unappliedRevocations.add(2L);
+    CompletableFuture<Long> revoked = lessor.renew(2);
+    CompletableFuture<Long> granted = lessor.renew(3);
+    CompletableFuture<Optional<TimeToLive>> inspection = lessor.timeToLive(2);
+    CompletableFuture<Long> unaffected = lessor.renew(1);
+    settle();
+    member.confirm();
+    settle();
+    assertThat(unaffected).isCompletedWithValue(10L);
+    assertThat(List.of(revoked, granted, inspection)).noneMatch(CompletableFuture::isDone);
+
+    revoke(2);
+    grant(3, 30);
+    member.applied.complete(null);
+    settle();
+    assertThat(revoked).isCompletedWithValue(0L);
+    assertThat(granted).isCompletedWithValue(30L);
+    assertThat(inspection).isCompletedWithValue(Optional.empty());
+  }
+
+  @Test
+  void beforeItsFirstEntryIsAppliedALeaderRenewsButDoesNotExpireOrReportDeadlines() {
+    grant(1, 10);
+    elect(5);
+    CompletableFuture<Long> renewal = lessor.renew(1);
+    CompletableFuture<Optional<TimeToLive>> inspection = lessor.timeToLive(1);
+    settle();
+    member.confirm();
+    pass(100);
+    assertThat(renewal).isCompletedWithValue(10L);
+    assertThat(inspection).isNotDone();
+    assertThat(member.revocations).isEmpty();
+
+    lead(5);
+    member.confirm();
+    settle();
+    assertThat(inspection).isCompletedWithValue(Optional.of(new TimeToLive(11, 10)));
   }
 
   @Test
