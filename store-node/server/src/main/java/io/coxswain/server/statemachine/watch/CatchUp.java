@@ -117,7 +117,13 @@ final class CatchUp {
             .toList();
     // The batch is empty if the ring has just evicted the revision. The watchers then catch up from
     // the MVCC history.
-    if (!batch.isEmpty()) {
+    if (batch.isEmpty()) {
+      return;
+    }
+    Watcher first = inRing.firstEntry().getValue();
+    if (first.unsentPart() != null) {
+      large.sendNextResponse(first, batch.getFirst().asPastChanges(), currentRevision);
+    } else {
       deliverBatch(new RevisionBatch(batch, batch.getLast().revision()), inRing, currentRevision);
     }
   }
@@ -135,7 +141,7 @@ final class CatchUp {
     try {
       Watcher first = above.firstEntry().getValue();
       if (first.unsentPart() != null) {
-        large.sendNextResponse(first, currentRevision);
+        large.sendNextResponse(first, past, currentRevision);
         // Move the scan past this revision, so that watchers at later revisions are served between
         // two fragments of this one.
         backlog.scanRevision = from + 1;
@@ -144,7 +150,7 @@ final class CatchUp {
       RevisionBatch batch = readHistory(from, end);
       if (batch.through() < from) {
         large.assignChangesToWatchers(
-            from, selectWatchers(above, from, LARGE_BATCH), currentRevision);
+            past, from, selectWatchers(above, from, LARGE_BATCH), currentRevision);
         backlog.scanRevision = from;
       } else {
         backlog.scanRevision = batch.through() + 1;
@@ -229,12 +235,20 @@ final class CatchUp {
     WatcherGroup interests = new WatcherGroup();
     group.forEach(interests::add);
     long through = collectEvents(interests, batch);
+    List<Watcher> incomplete = new ArrayList<>();
     for (Watcher watcher : group) {
-      if (delivery.flush(watcher, through)) {
+      if (watcher.dropIncompleteRevision(through)) {
+        if (delivery.flush(watcher, through - 1)) {
+          incomplete.add(watcher);
+        }
+      } else if (delivery.flush(watcher, through)) {
         long next = Math.max(watcher.state().next(), through + 1);
         table.advance(watcher, next, currentRevision);
       }
     }
+    batch.revisions().stream()
+        .filter(revision -> revision.revision() == through)
+        .forEach(last -> large.takeOver(last, incomplete));
   }
 
   /// Adds a batch's events to the matching watchers. Stops early if there are too many events or

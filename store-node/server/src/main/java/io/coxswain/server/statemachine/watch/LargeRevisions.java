@@ -1,47 +1,50 @@
 package io.coxswain.server.statemachine.watch;
 
-import io.coxswain.api.mvcc.Event;
 import io.coxswain.server.storage.mvcc.Change;
 import io.coxswain.server.storage.mvcc.ChangeCursor;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// Delivers a revision that is too large for memory directly from the MVCC history. Confined to the
-/// watch lane.
+/// Delivers a revision to one watcher at a time, if its changes or its previous values (`prev_kv`)
+/// are too large to share in memory. Confined to the watch lane.
 ///
 /// One scan finds each watcher's part of the revision: the changes that match the watcher. A part
 /// that fits in memory is sent whole. A larger part is sent in fragments, each loaded when the
 /// client has read the previous one.
 ///
 /// Fragments are not safe for a client that does not reassemble them: if it reconnected between two
-/// fragments, it would skip the rest of the revision. Such a client's watcher is instead cancelled
-/// as compacted, which tells the client to read its keys again.
+/// fragments, it would skip the rest of the revision. If only the previous values do not fit, such a
+/// client gets the events without the excess values. If the changes do not fit, its watcher is
+/// cancelled as compacted, which tells the client to read its keys again.
 final class LargeRevisions {
+  private static final Logger LOG = LoggerFactory.getLogger(LargeRevisions.class);
+
   /// The changes of a large revision that a watcher has not been sent.
   ///
   /// @param first the sub-revision of the first unsent change
   /// @param last the sub-revision of the last change
-  /// @param bytes the memory that the watcher's whole part would take
-  record Part(long first, long last, long bytes) {}
+  /// @param needsFragments whether the part cannot be sent in one response
+  record Part(long first, long last, boolean needsFragments) {}
+
+  /// @param bytes the memory that the changes would take
+  private record Span(long first, long last, long bytes) {
+    Span extendTo(Span later) {
+      return new Span(first, later.last, bytes + later.bytes);
+    }
+  }
 
   private final WatcherTable table;
   private final Delivery delivery;
-  private final PastChanges past;
   private final long wholeBytesMax;
   private final long fragmentBytesMax;
 
-  LargeRevisions(
-      WatcherTable table,
-      Delivery delivery,
-      PastChanges past,
-      long wholeBytesMax,
-      long fragmentBytesMax) {
+  LargeRevisions(WatcherTable table, Delivery delivery, long wholeBytesMax, long fragmentBytesMax) {
     this.table = table;
     this.delivery = delivery;
-    this.past = past;
     this.wholeBytesMax = wholeBytesMax;
     this.fragmentBytesMax = fragmentBytesMax;
   }
@@ -55,46 +58,66 @@ final class LargeRevisions {
   /// Finds each watcher's part of `revision`. Watchers without a matching change advance past it.
   ///
   /// @param currentRevision the revision up to which live watchers have been served
-  void assignChangesToWatchers(long revision, List<Watcher> watchers, long currentRevision) {
+  void assignChangesToWatchers(
+      PastChanges source, long revision, List<Watcher> watchers, long currentRevision) {
+    Map<Watcher, Span> spans = findSpans(source, revision, watchers);
+    for (Watcher watcher : watchers) {
+      Span span = spans.get(watcher);
+      if (span == null) {
+        table.advance(watcher, revision + 1, currentRevision);
+      } else {
+        watcher.setUnsentPart(new Part(span.first(), span.last(), isLarge(span.bytes())));
+      }
+    }
+  }
+
+  /// Takes over the watchers that need more previous values than `revision` can share. They have been
+  /// sent all earlier revisions. The changes are in memory already, so they fit in one response.
+  void takeOver(SharedRevision revision, List<Watcher> watchers) {
+    if (watchers.isEmpty()) {
+      return;
+    }
+    Map<Watcher, Span> spans = findSpans(revision.asPastChanges(), revision.revision(), watchers);
+    for (Watcher watcher : watchers) {
+      Span span = Objects.requireNonNull(spans.get(watcher));
+      watcher.setUnsentPart(new Part(span.first(), span.last(), false));
+      table.changeState(watcher, new WatcherState.CatchingUp(revision.revision()));
+    }
+  }
+
+  private static Map<Watcher, Span> findSpans(
+      PastChanges source, long revision, List<Watcher> watchers) {
     WatcherGroup interests = new WatcherGroup();
     watchers.forEach(interests::add);
-    Map<Watcher, Part> parts = new HashMap<>();
-    try (ChangeCursor cursor = past.openCursor(revision)) {
+    Map<Watcher, Span> spans = new HashMap<>();
+    try (ChangeCursor cursor = source.openCursor(revision)) {
       while (cursor.next() && cursor.change().revision().main() == revision) {
         Change change = cursor.change();
         long position = change.revision().sub();
-        Part one = new Part(position, position, SharedRevision.bytesOf(change));
+        Span one = new Span(position, position, SharedRevision.bytesOf(change));
         interests.forEachWatcherOf(
             change.keyValue().getKey(),
             watcher -> {
               if (watcher.passesFilters(change.isDelete())) {
-                parts.merge(watcher, one, LargeRevisions::mergeParts);
+                spans.merge(watcher, one, Span::extendTo);
               }
             });
       }
     }
-    for (Watcher watcher : watchers) {
-      watcher.setUnsentPart(parts.get(watcher));
-      if (watcher.unsentPart() == null) {
-        table.advance(watcher, revision + 1, currentRevision);
-      }
-    }
-  }
-
-  private static Part mergeParts(Part earlier, Part later) {
-    return new Part(earlier.first(), later.last(), earlier.bytes() + later.bytes());
+    return spans;
   }
 
   /// Sends a watcher the next response with its events of a large revision, or blocks the watcher
   /// if its stream is not ready.
-  void sendNextResponse(Watcher watcher, long currentRevision) {
+  void sendNextResponse(Watcher watcher, PastChanges source, long currentRevision) {
     long revision = watcher.state().next();
     if (!delivery.canSendTo(watcher)) {
       table.changeState(watcher, new WatcherState.Blocked(revision));
       return;
     }
     Part part = Objects.requireNonNull(watcher.unsentPart());
-    if (isLarge(part.bytes()) && !watcher.spec().fragment() && !watcher.stream().joinsFragments()) {
+    boolean joinsFragments = watcher.spec().fragment() || watcher.stream().joinsFragments();
+    if (part.needsFragments() && !joinsFragments) {
       table.remove(watcher);
       watcher.stream()
           .send(
@@ -102,12 +125,12 @@ final class LargeRevisions {
                   watcher.id(), currentRevision, revision + 1, tooLargeMessage(revision)));
       return;
     }
-    boolean whole = !watcher.spec().fragment() && !isLarge(part.bytes());
-    long bytesLeft = whole ? Long.MAX_VALUE : fragmentBytesMax;
-    List<Event> events = new ArrayList<>();
-    long previousBytes = 0;
+    LargeResponse response =
+        watcher.spec().fragment() || part.needsFragments()
+            ? LargeResponse.fragment(fragmentBytesMax)
+            : LargeResponse.whole(wholeBytesMax, joinsFragments);
     Part remaining = null;
-    try (ChangeCursor cursor = past.openCursor(revision)) {
+    try (ChangeCursor cursor = source.openCursor(revision)) {
       for (boolean more = cursor.skipTo(revision, part.first());
           more && isInPart(cursor.change(), revision, part);
           more = cursor.next()) {
@@ -116,20 +139,22 @@ final class LargeRevisions {
             || !watcher.keyRange().contains(change.keyValue().getKey())) {
           continue;
         }
-        Event event =
-            change.toEvent(
-                watcher.spec().prevKv() && previousBytes < SharedRevision.PREVIOUS_BYTES_MAX);
-        previousBytes += event.getPrevKv().getSerializedSize();
-        bytesLeft -= event.getSerializedSize() + SharedRevision.OVERHEAD_BYTES;
-        if (bytesLeft < 0 && !events.isEmpty()) {
-          remaining = new Part(change.revision().sub(), part.last(), part.bytes());
+        if (!response.tryAdd(change, watcher.spec().prevKv())) {
+          remaining = new Part(change.revision().sub(), part.last(), true);
           break;
         }
-        events.add(event);
       }
     }
+    if (response.omitsPreviousValues()) {
+      LOG.atWarn()
+          .addKeyValue("revision", revision)
+          .addKeyValue("bytes", wholeBytesMax)
+          .log(
+              "omitted prev_kv from watch events because their values exceed the memory for"
+                  + " watches; create the watch with fragment set, or change fewer keys at once");
+    }
     watcher.setUnsentPart(remaining);
-    delivery.sendPart(watcher, revision, events, remaining != null);
+    delivery.sendPart(watcher, revision, response.events(), remaining != null);
     if (remaining == null) {
       table.advance(watcher, revision + 1, currentRevision);
     }

@@ -3,7 +3,7 @@ package io.coxswain.server.statemachine.watch;
 import io.coxswain.server.storage.mvcc.ChangeCursor;
 import io.coxswain.server.storage.mvcc.KvReads;
 
-/// Reads changes from the MVCC history, for revisions that are not in the [RevisionRing].
+/// Reads changes in revision order, usually from the MVCC history.
 @FunctionalInterface
 public interface PastChanges {
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.coxswain.api.mvcc.Event;
 import io.coxswain.server.base.world.StateStore;
 import io.coxswain.server.storage.mvcc.Change;
+import io.coxswain.server.storage.mvcc.ChangeCursor;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
@@ -15,9 +16,9 @@ final class SharedRevision {
   /// The object overhead of a change, rounded up.
   static final int OVERHEAD_BYTES = 200;
 
-  /// The size limit on the previous values (`prev_kv`) in one revision's events. Further values are
-  /// omitted as if they were compacted. Otherwise, deleting a large range would load all its values
-  /// at once.
+  /// The size limit on the previous values (`prev_kv`) that the watchers of one revision share.
+  /// Otherwise, deleting a large range would load all its values at once. [LargeRevisions] serves the
+  /// watchers that need more, one at a time.
   static final long PREVIOUS_BYTES_MAX = 4 << 20;
 
   private final long revision;
@@ -64,13 +65,21 @@ final class SharedRevision {
     return changes.get(position).isDelete();
   }
 
+  /// Whether [#eventAt] can return the event with its previous value, within [#PREVIOUS_BYTES_MAX].
+  /// Only the watch lane may call it.
+  boolean canSharePreviousValueAt(int position) {
+    return previousBytes < PREVIOUS_BYTES_MAX
+        || withPrevious[position] != null
+        || changes.get(position).createsKey();
+  }
+
   /// Returns the cached event at a position, with `prev_kv` if `withPrevious` is true. Only the watch
   /// lane may call it.
   Event eventAt(int position, boolean withPrevious) {
     @Nullable Event[] cache = withPrevious ? this.withPrevious : plain;
     Event event = cache[position];
     if (event == null) {
-      event = eventOf(changes.get(position), withPrevious && previousBytes < PREVIOUS_BYTES_MAX);
+      event = eventOf(changes.get(position), withPrevious);
       previousBytes += event.getPrevKv().getSerializedSize();
       cache[position] = event;
     }
@@ -78,7 +87,7 @@ final class SharedRevision {
   }
 
   /// Converts a change to an event. A damaged previous value is omitted, as if it were compacted.
-  private static Event eventOf(Change change, boolean withPrevious) {
+  static Event eventOf(Change change, boolean withPrevious) {
     try {
       return change.toEvent(withPrevious);
     } catch (UncheckedIOException failure) {
@@ -87,6 +96,27 @@ final class SharedRevision {
       }
       return change.toEvent(false);
     }
+  }
+
+  /// Returns the changes as a source that holds only this revision.
+  PastChanges asPastChanges() {
+    return _ ->
+        new ChangeCursor() {
+          private int position = -1;
+
+          @Override
+          public boolean next() {
+            return ++position < changes.size();
+          }
+
+          @Override
+          public Change change() {
+            return changes.get(position);
+          }
+
+          @Override
+          public void close() {}
+        };
   }
 
   /// Returns the size of the previous values in the cached events. Only the watch lane may call it.

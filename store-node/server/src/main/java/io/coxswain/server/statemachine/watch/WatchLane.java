@@ -88,6 +88,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   private final WatcherTable table;
   private final SendBudget budget;
   private final Delivery delivery;
+  private final LargeRevisions large;
   private final CatchUp catchUp;
   private final ProgressNotices progress;
   private final Set<OpenStream> streams = new LinkedHashSet<>();
@@ -126,8 +127,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     // Set the threshold for a large revision to at least twice the fragment size, so that the
     // values of a single request never make a revision large.
     long wholeBytesMax = Math.max(memory.plan().watchBytes(), 2 * settings.fragmentBytesMax());
-    LargeRevisions large =
-        new LargeRevisions(table, delivery, past, wholeBytesMax, settings.fragmentBytesMax());
+    this.large = new LargeRevisions(table, delivery, wholeBytesMax, settings.fragmentBytesMax());
     this.catchUp = new CatchUp(table, delivery, ring, reads, past, large, pacing);
     this.progress = new ProgressNotices(clock, settings.progressIntervalNanos());
   }
@@ -259,9 +259,12 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
               });
     }
     boolean shared = table.hasMultipleUsers();
+    List<Watcher> incomplete = new ArrayList<>();
     for (Watcher watcher : interested) {
       Holder holder = watcher.stream().holder();
-      if ((shared && responses.add(holder, 1) >= SHARED_RESPONSES_PER_TURN)
+      if (watcher.dropIncompleteRevision(revision.revision())) {
+        incomplete.add(watcher);
+      } else if ((shared && responses.add(holder, 1) >= SHARED_RESPONSES_PER_TURN)
           || pacing.mustWait(holder, Work.WATCH)) {
         watcher.dropPendingEvents();
         table.changeState(watcher, new WatcherState.CatchingUp(revision.revision()));
@@ -271,6 +274,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
       }
     }
     revision.dropPreviousValues();
+    large.takeOver(revision, incomplete);
   }
 
   private boolean processStreams() {

@@ -23,6 +23,9 @@ final class Watcher {
 
   private long firstPendingRevision;
 
+  /// Whether a pending event lacks its previous value. Only those of the last revision can.
+  private boolean lacksPreviousValues;
+
   /// The watcher's unsent part of a large revision, or null.
   private LargeRevisions.@Nullable Part unsent;
 
@@ -102,8 +105,21 @@ final class Watcher {
     if (first) {
       firstPendingRevision = revision.revision();
     }
-    pending.add(revision.eventAt(position, spec.prevKv()));
+    lacksPreviousValues |= spec.prevKv() && !revision.canSharePreviousValueAt(position);
+    pending.add(revision.eventAt(position, spec.prevKv() && !lacksPreviousValues));
     return first;
+  }
+
+  /// Drops the pending events of the last collected revision if one lacks its previous value.
+  ///
+  /// @return whether they were dropped
+  boolean dropIncompleteRevision(long revision) {
+    boolean incomplete = lacksPreviousValues;
+    if (incomplete) {
+      lacksPreviousValues = false;
+      pending.removeIf(event -> event.getKv().getModRevision() == revision);
+    }
+    return incomplete;
   }
 
   boolean hasPendingEvents() {

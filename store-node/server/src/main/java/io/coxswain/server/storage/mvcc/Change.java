@@ -51,6 +51,11 @@ public final class Change {
     return delete;
   }
 
+  /// Whether this is a put of a key that did not exist, and so has no previous value.
+  public boolean createsKey() {
+    return keyValue.getVersion() == 1;
+  }
+
   /// Returns the value of `mvccpb.Event.kv`. For a deletion, it has only the key and the revision.
   public KeyValue keyValue() {
     return keyValue;

@@ -1,7 +1,6 @@
 package io.coxswain.server.statemachine.watch;
 
 import static io.coxswain.server.statemachine.watch.WatchWorld.key;
-import static io.coxswain.server.statemachine.watch.WatchWorld.range;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -159,27 +158,6 @@ class WatchMemoryTest {
     stream.close();
     world.settle();
     assertThat(world.memory.used(Share.REQUESTS)).isZero();
-  }
-
-  /// Deleting a large range would else bring all of it back into memory.
-  @Test
-  void previousValuesOfOneRevisionAreBounded() {
-    RecordingOutlet outlet = new RecordingOutlet();
-    String[] keys = IntStream.range(0, 9).mapToObj(i -> "k" + i).toArray(String[]::new);
-    String[] deletions = IntStream.range(0, 9).mapToObj(i -> "-k" + i).toArray(String[]::new);
-    world.putOf("v".repeat(MIB), keys);
-    WatchStream.WatchSpec all = range("k", "l", 0);
-    world
-        .open(outlet)
-        .create(
-            0,
-            new WatchStream.WatchSpec(
-                all.key(), all.rangeEnd(), 0, true, false, false, false, false));
-    world.settle();
-    world.put(deletions);
-    Notice.Events deleted = (Notice.Events) outlet.heard().getLast();
-    assertThat(deleted.events()).hasSize(9);
-    assertThat(deleted.events().stream().filter(event -> event.hasPrevKv())).hasSize(4);
   }
 
   /// Books what it was sent until it reads.
