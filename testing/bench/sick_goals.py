@@ -76,8 +76,8 @@ def goals(rows: Sequence[Row]) -> Iterator[tuple[str, Goal]]:
 
 
 def missed_targets(rows: Sequence[Row]) -> list[str]:
-    return [f"{where}: {goal.value:.1f} {goal.subject}; the target is {goal.target:g}" for where, goal in goals(rows) if goal.value > goal.target]
+    return [f"{where}: {round(goal.value, 1):g} {goal.subject}; the target is {goal.target:g}" for where, goal in goals(rows) if goal.target < goal.value <= goal.bound]
 
 
 def broken_bounds(rows: Sequence[Row]) -> list[str]:
-    return [f"{where}: {goal.value:.1f} {goal.subject}; the bound is {goal.bound:g}" for where, goal in goals(rows) if goal.value > goal.bound]
+    return [f"{where}: {round(goal.value, 1):g} {goal.subject}; the bound is {goal.bound:g}" for where, goal in goals(rows) if goal.value > goal.bound]
