@@ -54,13 +54,15 @@ class DrawRun:
     def running(self, client: Client) -> Iterator[None]:
         members = [self.cluster.members[number] for number in client.members]
         with contextlib.ExitStack() as parts:
-            urls = ([parts.enter_context(readiness_proxy(self.cluster, members, self.logs / f"{client.name}-proxy.log"))] if client.has_proxy
-                    else [member.client_url() for member in members])
+            proxy = parts.enter_context(readiness_proxy(self.cluster, members, self.logs / f"{client.name}-proxy.log")) if client.has_proxy else None
+            urls = [proxy.url] if proxy else [member.client_url() for member in members]
             session = Session(client.name, self.cluster, members[0], urls, self.logs / f"{client.name}.log", client.deadline, CATCH_UP_SECONDS,
                               INTERVAL_MILLIS, PASSWORD if self.draw.has_password else None)
             self.sessions.append(session)
             session.log.touch()
             with self.programs.applications[client.library](session):
+                if proxy:
+                    proxy.use_all_members()
                 yield
 
     def compact_again(self, over: threading.Event) -> None:
