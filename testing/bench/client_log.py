@@ -38,11 +38,11 @@ class Watch:
     is_quiet: bool
     arrivals: dict[int, list[float]] = dataclasses.field(default_factory=lambda: collections.defaultdict(list))
 
-    def lag(self, put: Request) -> float:
+    def lag(self, put: Request, from_start: bool = False) -> float:
         """Infinite if the event is missing."""
         if put.revision is None or put.revision <= self.created or not put.key.startswith(self.prefix):
             return 0.0
-        return self.arrivals.get(put.revision, [math.inf])[0] - put.end
+        return self.arrivals.get(put.revision, [math.inf])[0] - (put.start if from_start else put.end)
 
 
 @dataclasses.dataclass(frozen=True)
@@ -113,14 +113,16 @@ class ClientLog:
         return (bool(puts) and all(request.revision is not None for request in requests)
                 and all(watch.lag(put) < math.inf for name, watch in self.watches.items() if name not in self.ended and not watch.is_quiet for put in puts))
 
-    def figures(self, start: float, end: float) -> Figures:
-        """For a fault that lasted from `start` to `end`, after the application has exited."""
+    def figures(self, start: float, end: float, lag_from_start: bool = False) -> Figures:
+        """For a fault that lasted from `start` to `end`, after the application has exited.
+
+        A lag from the start of the put does not favour the system that responds later."""
         during = [request for request in self.requests if start <= request.start < end]
         failed = [request for request in during if request.revision is None]
         gaps = [sum(watch.lag(put) == math.inf for put in self.puts) for name, watch in self.watches.items() if name not in self.ended]
 
         def longest_lag(is_quiet: bool) -> float | None:
-            lags = [watch.lag(put) for watch in self.watches.values() if watch.is_quiet == is_quiet for put in during if put.kind == "put" and put.revision]
+            lags = [watch.lag(put, lag_from_start) for watch in self.watches.values() if watch.is_quiet == is_quiet for put in during if put.kind == "put" and put.revision]
             return max((max(lag, 0.0) for lag in lags if lag < math.inf), default=None)
 
         return Figures(

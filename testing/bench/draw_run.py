@@ -126,7 +126,8 @@ class DrawRun:
             log.lost_leases -= lost_early[name]
         # Patroni's log has the times of rows in place of revisions.
         revision = max(logs[client.name].revision_at(ended) for client in self.draw.clients if not client.library.startswith("patroni"))
-        return {name: measures(log.figures(began, ended + AFTERMATH_SECONDS), repeated_writes(stored, f"{name}/"), repeated_writes(stored, f"{name}/", revision))
+        return {name: measures(log.figures(began, ended + AFTERMATH_SECONDS, lag_from_start=True),
+                               repeated_writes(stored, f"{name}/"), repeated_writes(stored, f"{name}/", revision))
                 for name, log in logs.items()}
 
 

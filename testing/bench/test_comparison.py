@@ -121,6 +121,10 @@ lost 12
             "ended or silent watches": Value(2), "repeated events": Value(2), "empty watch responses": Value(1), "events without prev_kv": Value(0),
             LEASES: Value(1), "repeated writes": Value(4), "writes repeated during the fault": Value(3)})
 
+    def test_a_lag_can_include_the_duration_of_the_put(self):
+        figures = ClientLog(self.LOG).figures(1, 10, lag_from_start=True)
+        self.assertEqual((figures.watch_lag, figures.quiet_watch_lag), (3, 10))
+
     def test_a_write_is_repeated_if_its_value_is_stored_again(self):
         stored = ["p/1,100,2,2,1", "p/1,200,2,3,2", "p/1,100,2,4,3", "q/1,300,5,5,1", "q/1,300,5,6,2", "p/2,,7,7,1", "p/2,,7,8,2"]
         log = "".join(f"stored {state}\n" for state in stored)
