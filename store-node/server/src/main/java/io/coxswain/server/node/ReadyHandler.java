@@ -66,6 +66,11 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
   }
 
   @Override
+  public boolean isDiskOverdue() {
+    return observers.meters().disk().isOverdue();
+  }
+
+  @Override
   public void readLog(Ready.LogRead read) {
     LaneStuck.requireAccepted(
         log.offer(new LogCommand.Read(read.from(), read.bytesMax())), "the WAL writer");

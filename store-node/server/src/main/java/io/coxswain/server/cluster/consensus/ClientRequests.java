@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,7 @@ final class ClientRequests {
 
   private final Consumer<Input> core;
   private final Consumer<ApplierEvent> applier;
+  private final BooleanSupplier diskOverdue;
   private final PendingCalls pending;
   private final ProposalQueue proposals;
   private final InFlightProposals inFlight;
@@ -37,14 +39,17 @@ final class ClientRequests {
 
   /// @param core steps the Raft core with an input
   /// @param applier receives reads that wait for their read index to be applied
+  /// @param diskOverdue whether an fsync of the WAL is overdue
   /// @param reads must be used only by this lane
   ClientRequests(
       Consumer<Input> core,
       Consumer<ApplierEvent> applier,
+      BooleanSupplier diskOverdue,
       PendingCalls pending,
       ReadIndexBatches reads) {
     this.core = core;
     this.applier = applier;
+    this.diskOverdue = diskOverdue;
     this.pending = pending;
     this.proposals =
         new ProposalQueue(
@@ -74,17 +79,26 @@ final class ClientRequests {
 
   /// Submits all queued writes and reads. Call it only while a leader is known. Without a leader,
   /// requests stay queued until one is elected or they time out, as in etcd.
+  ///
+  /// Writes also stay queued while an fsync is overdue. The others would commit them, but this
+  /// member could not respond, and a client that retries after a timeout would write twice.
   void submitQueued(long nowNanos) {
+    if (proposals.size() > 0 && !diskOverdue.getAsBoolean()) {
+      submitWrites();
+    }
+    OptionalLong round = reads.startRound(nowNanos);
+    if (round.isPresent()) {
+      core.accept(new Input.ReadIndex(round.getAsLong()));
+    }
+  }
+
+  private void submitWrites() {
     proposals.resume();
     for (var batch = proposals.nextBatch(); !batch.isEmpty(); batch = proposals.nextBatch()) {
       List<ConsensusEvent.Propose> submitted = batch;
       core.accept(
           new Input.Propose(submitted.stream().map(ConsensusEvent.Propose::payload).toList()));
       resultHandlers.add(result -> onProposalResult(submitted, result));
-    }
-    OptionalLong round = reads.startRound(nowNanos);
-    if (round.isPresent()) {
-      core.accept(new Input.ReadIndex(round.getAsLong()));
     }
   }
 

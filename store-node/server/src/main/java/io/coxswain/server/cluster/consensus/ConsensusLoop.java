@@ -48,6 +48,9 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     /// [ConsensusEvent.Persisted].
     void persist(Ready ready);
 
+    /// Whether an fsync of the WAL is overdue. Its end causes a [ConsensusEvent.Persisted].
+    boolean isDiskOverdue();
+
     /// Queues a read of entries that are only on disk. The WAL writer responds with
     /// [Input.EntriesRead].
     void readLog(Ready.LogRead read);
@@ -107,7 +110,12 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     this.deadlines = deadlines;
     deadlines.setElectionTimeout(views.view().electionNanos());
     this.calls =
-        new ClientRequests(this::step, outlets::apply, pending, new ReadIndexBatches(ids::next));
+        new ClientRequests(
+            this::step,
+            outlets::apply,
+            outlets::isDiskOverdue,
+            pending,
+            new ReadIndexBatches(ids::next));
     this.deferred = new DeferredMessages(outlets::send);
     this.timerGuard = new ElectionTimerGuard(outlets::readPeerSockets);
     this.steppedAtNanos = clock.nanoTime();

@@ -9,8 +9,9 @@ import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 
-/// Queues proposals and batches them for the Raft core. Proposals wait while there is no leader,
-/// and are retried if the core refuses them temporarily. Confined to the consensus lane.
+/// Queues proposals and batches them for the Raft core. Proposals wait while there is no leader
+/// or an fsync is overdue, and are retried if the core refuses them temporarily. Confined to the
+/// consensus lane.
 ///
 /// The queue has no timeouts. A request whose caller has stopped waiting is dropped when it reaches
 /// the head.
@@ -27,7 +28,7 @@ final class ProposalQueue {
 
   /// @param isWaiting whether a caller still waits for a request ID
   /// @param withdrawn receives the ID of each request that is dropped because its client was
-  ///     redirected
+  ///     redirected or has given up
   ProposalQueue(LongPredicate isWaiting, LongConsumer withdrawn) {
     this.withdrawn = withdrawn;
     this.isWaiting = isWaiting;
@@ -44,7 +45,7 @@ final class ProposalQueue {
     }
   }
 
-  /// The number of requests that wait for a leader or for space in the log.
+  /// The number of requests that wait for a leader, for the disk or for space in the log.
   int size() {
     return waiting.size();
   }

@@ -22,6 +22,12 @@ public final class DiskMeter {
 
   private static final long FLOOR_AGE_NANOS_MAX = 5_000_000_000L;
 
+  /// An fsync is overdue after twice the duration of the longest recent one, within these bounds. A disk
+  /// that is steadily slow is then not overdue, and one that stops is noticed early.
+  private static final long OVERDUE_NANOS_MIN = 100_000_000L;
+
+  private static final long OVERDUE_NANOS_MAX = 2_000_000_000L;
+
   private final Clock clock;
   private final SlidingHistogram syncs;
   private volatile SlidingHistogram lastMinute;
@@ -34,6 +40,9 @@ public final class DiskMeter {
   private final ArrayDeque<SubmittedWalBatch> waiting = new ArrayDeque<>();
 
   private long persistedNanos;
+
+  /// The longest recent fsync, which each later one reduces by a quarter. Written by one thread.
+  private final AtomicLong recentPeakNanos = new AtomicLong();
 
   /// Tracks the fastest recent fsync. Its monitor also guards `syncedNanos`.
   private final WindowedMinimum floor = new WindowedMinimum(FLOOR_SECONDS);
@@ -64,6 +73,7 @@ public final class DiskMeter {
 
   /// Records the duration of a completed fsync.
   public void recordFsync(long nanos) {
+    recentPeakNanos.set(Math.max(nanos, recentPeakNanos.get() / 4 * 3));
     syncs.record(nanos);
     lastMinute.record(nanos);
     sinceSettling.record(nanos);
@@ -111,6 +121,14 @@ public final class DiskMeter {
   public long oldestUnsyncedNanos() {
     synchronized (waiting) {
       return waiting.isEmpty() ? 0 : clock.nanoTime() - waiting.getFirst().atNanos();
+    }
+  }
+
+  /// Whether batches wait, and the disk has completed none for unusually long.
+  public boolean isOverdue() {
+    long limit = Math.clamp(2 * recentPeakNanos.get(), OVERDUE_NANOS_MIN, OVERDUE_NANOS_MAX);
+    synchronized (waiting) {
+      return oldestUnsyncedNanos() > limit && clock.nanoTime() - persistedNanos > limit;
     }
   }
 

@@ -20,6 +20,7 @@ import io.coxswain.server.statemachine.apply.RequestEncoder;
 import io.coxswain.server.statemachine.contract.Caller;
 import io.coxswain.server.statemachine.contract.Proposals;
 import io.coxswain.server.statemachine.contract.RequestKind;
+import io.coxswain.server.statemachine.contract.WriteClaim;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,26 @@ public class ConsensusLoopTest {
     alone.settle();
     assertThat(alone.committed()).hasSize(2);
     assertThat(first).isNotDone();
+  }
+
+  @Test
+  void whileAnFsyncIsOverdueWritesWaitAndCanBeWithdrawn() {
+    alone.elect();
+    alone.diskOverdue = true;
+    WriteClaim abandoned = new WriteClaim();
+    var dropped = alone.desk.propose(Caller.MEMBER, RequestKind.PUT, PUT, abandoned);
+    var held = alone.desk.propose(RequestKind.PUT, PUT);
+    alone.settle();
+    assertThat(alone.committed()).isEmpty();
+    assertThat(abandoned.tryWithdraw()).isTrue();
+
+    alone.diskOverdue = false;
+    alone.lane.offerUrgent(new ConsensusEvent.PeersRead());
+    alone.settle();
+
+    assertThat(alone.committed()).hasSize(1);
+    assertThat(error(dropped)).isEqualTo(WireError.CANCELED);
+    assertThat(held).isNotDone();
   }
 
   @Test

@@ -43,6 +43,8 @@ final class LoopUnderTest {
   /// Whether the event loops go on with this member.
   boolean readers = true;
 
+  boolean diskOverdue;
+
   final ConsensusLoop loop;
   final RequestProposer desk;
   final LeadershipRequests leadership = new LeadershipRequests(lane);
@@ -96,6 +98,11 @@ final class LoopUnderTest {
     @Override
     public void persist(Ready ready) {
       unwritten.add(ready);
+    }
+
+    @Override
+    public boolean isDiskOverdue() {
+      return diskOverdue;
     }
 
     @Override
