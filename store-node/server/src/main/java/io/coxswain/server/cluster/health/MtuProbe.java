@@ -2,7 +2,6 @@ package io.coxswain.server.cluster.health;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.api.peer.FeatureInspection;
-import io.coxswain.api.peer.ForwardReply;
 import io.coxswain.api.peer.ForwardRequest;
 import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.cluster.peer.HealthLinks;
@@ -13,13 +12,24 @@ import org.jspecify.annotations.Nullable;
 
 /// Checks that full-size packets reach one member: it sends a small request, and then a large one on the same connection. Any response
 /// counts, so members of every release can be probed.
+///
+/// A thin or lossy link can delay the large request too. After a failure, the probe therefore first
+/// sends as many bytes in small packets, and allows the large request twice the time that they took.
 final class MtuProbe {
 
   private static final long INTERVAL_MILLIS = 8000;
   private static final ForwardRequest SMALL = paddedRequest(0);
 
-  /// A request that is larger than a jumbo frame, and so fills a packet at any common MTU.
-  private static final ForwardRequest LARGE = paddedRequest(9216);
+  /// The size of a request that is larger than a jumbo frame, and so fills a packet at any common MTU.
+  private static final int LARGE_BYTES = 9216;
+
+  private static final ForwardRequest LARGE = paddedRequest(LARGE_BYTES);
+
+  /// The number of requests that together have the size of [#LARGE]. Each fits into one packet at
+  /// the smallest MTU of IPv6, and is sent after the previous response so that TCP does not join them.
+  private static final int CONTROL_REQUESTS = 12;
+
+  private static final ForwardRequest CONTROL = paddedRequest(LARGE_BYTES / CONTROL_REQUESTS);
 
   /// The number of failed probes that causes a finding. A single failure may be due to a process
   /// pause on either member.
@@ -28,6 +38,7 @@ final class MtuProbe {
   private enum Result {
     PASSED,
     SMALL_LOST,
+    CONTROL_LOST,
     LARGE_LOST
   }
 
@@ -60,7 +71,7 @@ final class MtuProbe {
       Result result = running.join();
       running = null;
       passed = result == Result.PASSED;
-      if (passed) {
+      if (passed || result == Result.CONTROL_LOST) {
         failures = 0;
       } else if (result == Result.LARGE_LOST || failures > 0) {
         // Once a probe has failed, losing the small request also counts as a failure. After a
@@ -77,16 +88,28 @@ final class MtuProbe {
 
   private CompletableFuture<Result> start() {
     long startNanos = clock.nanoTime();
+    int controlRequests = isFailing() ? CONTROL_REQUESTS : 0;
     return links
         .forward(peer, SMALL, deadlines.peerCallTimeout(peer))
         .thenCompose(_ ->
-            sendLargeRequest(Duration.ofNanos(clock.nanoTime() - startNanos))
-                .handle((_, failure) -> failure == null ? Result.PASSED : Result.LARGE_LOST))
+            sendControlRequests(controlRequests)
+                .thenCompose(_ -> sendLargeRequest(Duration.ofNanos(clock.nanoTime() - startNanos)))
+                .exceptionally(_ -> Result.CONTROL_LOST))
         .exceptionally(_ -> Result.SMALL_LOST);
   }
 
-  private CompletableFuture<ForwardReply> sendLargeRequest(Duration smallRoundTrip) {
-    return links.forward(peer, LARGE, deadlines.mtuProbeTimeout(smallRoundTrip));
+  private CompletableFuture<Void> sendControlRequests(int count) {
+    return count == 0
+        ? CompletableFuture.completedFuture(null)
+        : links
+            .forward(peer, CONTROL, deadlines.peerCallTimeout(peer))
+            .thenCompose(_ -> sendControlRequests(count - 1));
+  }
+
+  private CompletableFuture<Result> sendLargeRequest(Duration smallRequestsLatency) {
+    return links
+        .forward(peer, LARGE, deadlines.mtuProbeTimeout(smallRequestsLatency))
+        .handle((_, failure) -> failure == null ? Result.PASSED : Result.LARGE_LOST);
   }
 
   /// Discards all results. Called when the peer is silent, because failed probes then say nothing

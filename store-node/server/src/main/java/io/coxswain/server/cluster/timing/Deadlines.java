@@ -117,7 +117,7 @@ public final class Deadlines {
 
   /// The timeout of a probe that fills several packets.
   ///
-  /// @param smallRequestLatency how long a small request has just taken on the same connection
+  /// @param smallRequestLatency how long the small requests have just taken on the same connection
   public Duration mtuProbeTimeout(Duration smallRequestLatency) {
     return progressTimeout().plus(smallRequestLatency).multipliedBy(2);
   }
