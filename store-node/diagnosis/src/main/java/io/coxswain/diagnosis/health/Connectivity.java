@@ -114,6 +114,41 @@ public record Connectivity(
     return reportOf(member).getSickness() != Sickness.NONE || reportOf(member).getRecovering();
   }
 
+  List<Long> otherSickVoters() {
+    return otherVoters().stream()
+        .filter(voter -> reportOf(voter).getSickness() != Sickness.NONE)
+        .toList();
+  }
+
+  /// Whether the other voters that are running, and are neither sick nor recovering, form a quorum.
+  public boolean hasReadyQuorumWithoutSelf() {
+    return isQuorum(
+        otherVoters().stream()
+            .filter(voter -> isRunning(voter) && !isSickOrRecovering(voter))
+            .count());
+  }
+
+  /// Whether a quorum of other voters reports less than half of this member's pauses.
+  ///
+  /// A member that is starved already also counts voters without a fresh report, because it reads
+  /// its sockets late.
+  boolean isPausedFarMoreThanQuorum() {
+    HealthReport own = reportOf(self);
+    return isQuorum(
+        otherVoters().stream()
+            .map(this::reportOf)
+            .filter(report ->
+                report.hasPausedPercent()
+                    ? 2 * report.getPausedPercent() < own.getPausedPercent()
+                    : own.getSickness() == Sickness.STARVED)
+            .count());
+  }
+
+  /// The highest revision that any report names as compacted.
+  long compactedRevision() {
+    return reports.values().stream().mapToLong(HealthReport::getCompactedRevision).max().orElse(0);
+  }
+
   /// Whether this member, or one that reports to it, has recently received a message from `member`.
   boolean isRunning(long member) {
     return reports.containsKey(member)

@@ -94,7 +94,9 @@ public record HealthFindings(Connectivity cluster, Health health, LongFunction<S
               member,
               HealthCause.APPLY_STALLED,
               "has not applied entries that a quorum has applied");
-      case NONE, UNRECOGNIZED -> Optional.empty();
+      // The diagnosis names the cause of starvation, because it can tell CPU throttling from
+      // pauses.
+      case STARVED, NONE, UNRECOGNIZED -> Optional.empty();
     };
   }
 

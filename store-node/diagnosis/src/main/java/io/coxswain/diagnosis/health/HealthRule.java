@@ -6,7 +6,7 @@ import io.coxswain.api.telemetry.HealthReport;
 import io.coxswain.api.telemetry.LinkHealth.State;
 
 /// Decides whether a member is sick. A member is sick if a quorum can commit, but the member cannot
-/// reach the leader, or fails to receive, persist or apply log entries.
+/// reach the leader, runs too little, or fails to receive, persist or apply log entries.
 public final class HealthRule {
 
   /// The lag allowed to a member that still makes progress, as a multiple of
@@ -17,7 +17,7 @@ public final class HealthRule {
   private HealthRule() {}
 
   /// Returns the member's health, without the fields that depend on earlier results: `recovering`
-  /// and `findings`.
+  /// and `findings`. It is `stalled` only if the member is cut off.
   ///
   /// @param observation the current observation, in which this member's own report holds the result of the
   ///     previous evaluation
@@ -25,13 +25,19 @@ public final class HealthRule {
     Connectivity cluster = observation.cluster();
     boolean leaderWorks = cluster.hasWorkingLeader();
     Sickness linkSickness = leaderWorks ? checkLinkToLeader(cluster) : checkLinksToQuorum(cluster);
+    boolean cutOff = linkSickness != Sickness.NONE;
+    Sickness sickness = cutOff ? linkSickness : checkLag(observation, leaderWorks);
+    // Starvation comes first, because it makes links look silent and every stage lag.
+    boolean starved = cluster.isPausedFarMoreThanQuorum() && observation.starved();
     return Health.newBuilder()
-        .setSickness(
-            linkSickness != Sickness.NONE ? linkSickness : checkLag(observation, leaderWorks))
+        .setSickness(starved ? Sickness.STARVED : sickness)
+        .setStalled(cutOff)
         .setLeaderWorks(leaderWorks)
         .setQuorumRefuses(cluster.refusedConnectionsPreventQuorum())
         .addAllBrokenLinks(cluster.brokenLinks())
         .addAllIneligibleIds(LeadershipRule.ineligibleVoters(cluster))
+        .addAllSickIds(cluster.otherSickVoters())
+        .setCompactedRevision(cluster.compactedRevision())
         .build();
   }
 

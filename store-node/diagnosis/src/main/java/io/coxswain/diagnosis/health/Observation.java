@@ -6,8 +6,15 @@ package io.coxswain.diagnosis.health;
 /// @param disk how far this member's WAL lags behind the committed entries that it has received
 /// @param apply how far this member's applied index lags, counting only entries that it holds and
 ///     that a quorum of other members has applied
+/// @param starved whether this process runs too little to answer its clients in time
 /// @param deadlineMillis how long a member may go without progress before it counts as sick
-public record Observation(Connectivity cluster, Lag log, Lag disk, Lag apply, long deadlineMillis) {
+public record Observation(
+    Connectivity cluster, Lag log, Lag disk, Lag apply, boolean starved, long deadlineMillis) {
+
+  /// The longest time for which a stage of replication has been behind without any progress.
+  public long stallMillis() {
+    return Math.max(log.stallMillis(), Math.max(disk.stallMillis(), apply.stallMillis()));
+  }
 
   /// How far one stage of replication is behind.
   ///

@@ -41,7 +41,7 @@ class HealthRuleTest {
   }
 
   private static Health evaluate(Connectivity cluster, Lag log, Lag apply) {
-    return HealthRule.evaluate(new Observation(cluster, log, Lag.NONE, apply, DEADLINE));
+    return HealthRule.evaluate(new Observation(cluster, log, Lag.NONE, apply, false, DEADLINE));
   }
 
   @ParameterizedTest(name = "{0}")

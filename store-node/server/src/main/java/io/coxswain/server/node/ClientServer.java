@@ -19,6 +19,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +29,7 @@ final class ClientServer {
 
   private final ClientGateway gateway;
   private final ClientApi api;
+  private final NettyLoops loops;
   private volatile boolean closing;
 
   /// @param extraServices services to serve in addition to etcd's
@@ -40,6 +42,9 @@ final class ClientServer {
       Randomness randomness,
       Metrics metrics)
       throws IOException {
+    this.loops = loops;
+    // Link the probe's code now. A starved member would need seconds for that.
+    var _ = loops.probe();
     ApiLimits limits =
         new ApiLimits(config.limits().maxRequestBytes(), config.limits().maxTxnOps());
     api =
@@ -113,6 +118,11 @@ final class ClientServer {
     if (!closing) {
       api.endStreamsThatRequireLeader();
     }
+  }
+
+  /// See [NettyLoops#probe()].
+  CompletableFuture<Void> probeLoops() {
+    return loops.probe();
   }
 
   /// Stops accepting connections and waits up to `grace` for in-flight calls.

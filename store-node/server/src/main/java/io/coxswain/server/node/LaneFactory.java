@@ -195,8 +195,11 @@ final class LaneFactory {
             lanes.consensus(),
             () -> state.appliedMetadata().members().members(),
             () -> state.appliedMetadata().index(),
+            state::compactedRevision,
             outside.peers().healthLinks(),
-            outside.peers().deadlines()),
+            outside.peers().deadlines(),
+            outside.meters().pauses(),
+            outside.clientLoopProbe()),
         recovered.raft().status(),
         environment.clock());
   }

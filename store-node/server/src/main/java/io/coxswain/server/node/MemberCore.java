@@ -38,6 +38,8 @@ import io.coxswain.server.statemachine.watch.WatchLane;
 import io.coxswain.server.storage.wal.LogWriter;
 import io.coxswain.server.storage.wal.WriteAheadLog;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /// Wires up all lanes of a member, without its sockets. Production runs the lanes on threads, and
 /// the simulation runs the same lanes on a seeded scheduler.
@@ -60,6 +62,7 @@ public final class MemberCore {
   /// @param applied notified of every applied group of entries
   /// @param work notified of the state machine's work
   /// @param endStreamsThatRequireLeader see `ClientApi`
+  /// @param clientLoopProbe see [HealthMonitor.Context]
   /// @param onRemoved called when this member has been removed from the cluster
   public record CoreDependencies(
       PeerLinks peers,
@@ -68,6 +71,7 @@ public final class MemberCore {
       ApplyObserver applied,
       WorkObserver work,
       Runnable endStreamsThatRequireLeader,
+      Supplier<CompletableFuture<?>> clientLoopProbe,
       Runnable onRemoved) {}
 
   /// The components of a running member that its client and peer servers use.

@@ -1,5 +1,6 @@
 package io.coxswain.server.node;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -37,5 +38,10 @@ public final class SetOnce<T> {
     if (now != null) {
       action.accept(now);
     }
+  }
+
+  /// Returns the value, or empty if it is not set yet.
+  Optional<T> find() {
+    return Optional.ofNullable(value);
   }
 }

@@ -268,6 +268,7 @@ public final class StoreNode {
         world.memberMetrics().workObserver(clock),
         // The no-leader timeout can expire before the client server has been created.
         () -> clients.ifPresent(ClientServer::endStreamsThatRequireLeader),
+        () -> clients.find().map(ClientServer::probeLoops).orElseGet(CompletableFuture::allOf),
         removed);
   }
 

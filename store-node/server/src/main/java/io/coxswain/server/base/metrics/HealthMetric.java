@@ -16,8 +16,8 @@ public enum HealthMetric implements MetricFamily {
   SICK(
       GAUGE,
       "coxswain_sick",
-      "1 while this member is cut off, or does not receive, persist or apply the entries that the"
-          + " others commit, otherwise 0."),
+      "1 while this member is cut off or starved, or does not receive, persist or apply the entries"
+          + " that the others commit, otherwise 0."),
   FINDING(
       GAUGE,
       "coxswain_health_finding",

@@ -13,17 +13,21 @@ import java.util.function.LongFunction;
 /// to the [HealthMonitor]'s lane.
 final class HealthHistory {
 
-  /// How long a member stays unready after it was sick. Without this delay, readiness could flap
-  /// and stall rolling updates.
-  private static final long RECOVERY_MILLIS = 3000;
+  /// A sick member without progress for this many deadlines is stalled, and not just slow.
+  private static final int STALL_DEADLINES_MIN = 2;
+
+  /// The limit grows to twice the longest stall that has ended during the current sickness, up to
+  /// this many deadlines. A disk whose fsyncs all take 3 s is therefore slow.
+  private static final int STALL_DEADLINES_MAX = 5;
 
   private final LongFunction<String> names;
   private final Clock clock;
+  private final RecoveryHold hold = new RecoveryHold();
   private List<Finding> findings = List.of();
   private long checkedMillis;
   private long leaderWorkedMillis;
-  private long recoveredMillis;
-  private boolean wasSickWithWorkingLeader;
+  private long stallMillis;
+  private long longestEndedStallMillis;
   private boolean startupComplete;
 
   HealthHistory(LongFunction<String> names, Clock clock) {
@@ -36,17 +40,12 @@ final class HealthHistory {
     if (verdict.getLeaderWorks()) {
       leaderWorkedMillis = nowMillis;
     }
-    // Delay readiness only if this member was unhealthy while the cluster had a working leader.
-    // After a loss of quorum no member is ready, so a delay would prolong the outage.
-    boolean sickWithWorkingLeader = sick && verdict.getLeaderWorks();
-    if (sickWithWorkingLeader && wasSickWithWorkingLeader) {
-      recoveredMillis = nowMillis + RECOVERY_MILLIS;
-    }
-    wasSickWithWorkingLeader = sickWithWorkingLeader;
+    Health held =
+        hold.apply(verdict, !observation.cluster().hasReadyQuorumWithoutSelf(), nowMillis);
 
     boolean writesStalled = nowMillis - leaderWorkedMillis >= 2 * observation.deadlineMillis();
     findings =
-        new HealthFindings(observation.cluster(), verdict, names)
+        new HealthFindings(observation.cluster(), held, names)
             .list(writesStalled).stream()
                 .map(finding -> withStartTimeAndDuration(finding, nowMillis - checkedMillis))
                 .toList();
@@ -57,11 +56,27 @@ final class HealthHistory {
             && observation.log().ageMillis() == 0
             && observation.apply().ageMillis() == 0
             && observation.cluster().reachesAllVoters();
-    return verdict.toBuilder()
-        .setRecovering(!sick && nowMillis < recoveredMillis)
+    boolean stalledTooLong = hasStalledTooLong(observation, held);
+    return held.toBuilder()
+        .setStalled(sick && (verdict.getStalled() || stalledTooLong))
         .addAllFindings(findings)
         .setStartupComplete(startupComplete)
         .build();
+  }
+
+  private boolean hasStalledTooLong(Observation observation, Health health) {
+    if (health.getSickness() == Sickness.NONE && !health.getRecovering()) {
+      longestEndedStallMillis = 0;
+    } else if (observation.stallMillis() < stallMillis) {
+      longestEndedStallMillis = Math.max(longestEndedStallMillis, stallMillis);
+    }
+    stallMillis = observation.stallMillis();
+    long deadline = observation.deadlineMillis();
+    return stallMillis
+        >= Math.clamp(
+            2 * longestEndedStallMillis,
+            STALL_DEADLINES_MIN * deadline,
+            STALL_DEADLINES_MAX * deadline);
   }
 
   private Finding withStartTimeAndDuration(Finding finding, long elapsedMillis) {

@@ -2,6 +2,7 @@ package io.coxswain.server.cluster.health;
 
 import io.coxswain.api.telemetry.Finding;
 import io.coxswain.api.telemetry.Health;
+import io.coxswain.api.telemetry.Health.Sickness;
 import io.coxswain.diagnosis.health.HealthRule;
 import io.coxswain.diagnosis.health.Observation;
 import io.coxswain.raft.RaftStatus;
@@ -11,6 +12,7 @@ import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.cluster.consensus.ConsensusEvent;
 import io.coxswain.server.cluster.peer.HealthLinks;
 import io.coxswain.server.cluster.timing.Deadlines;
+import io.coxswain.server.cluster.timing.PauseMonitor;
 import io.coxswain.server.statemachine.contract.Membership.Member;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +38,7 @@ public final class HealthMonitor implements Lane<RaftStatus> {
   private final Mailbox<RaftStatus> mailbox;
   private final Context member;
   private final Clock clock;
+  private final StarvationMeter starvation;
   private final HealthObserver observer;
   private final HealthHistory history;
   private final HealthLeaderTransfers moves;
@@ -49,12 +52,18 @@ public final class HealthMonitor implements Lane<RaftStatus> {
   private long runningNanos;
 
   /// The monitor's dependencies.
+  ///
+  /// @param clientLoopProbe returns a future that completes when every client event loop has run a
+  ///     task
   public record Context(
       Mailbox<ConsensusEvent> consensus,
       Supplier<List<Member>> members,
       LongSupplier appliedIndex,
+      LongSupplier compactedRevision,
       HealthLinks network,
-      Deadlines deadlines) {}
+      Deadlines deadlines,
+      PauseMonitor pauses,
+      Supplier<CompletableFuture<?>> clientLoopProbe) {}
 
   /// @param status the Raft status at startup
   public HealthMonitor(
@@ -63,8 +72,9 @@ public final class HealthMonitor implements Lane<RaftStatus> {
     this.member = member;
     this.status = status;
     this.clock = clock;
-    this.observer =
-        new HealthObserver(member.network(), member.deadlines(), member.appliedIndex(), clock);
+    this.starvation =
+        new StarvationMeter(member.pauses()::pausedNanos, member.clientLoopProbe(), clock);
+    this.observer = new HealthObserver(member, starvation, clock);
     this.history =
         new HealthHistory(
             id -> MemberNames.of(member.members().get()).getOrDefault(id, Long.toHexString(id)),
@@ -113,6 +123,7 @@ public final class HealthMonitor implements Lane<RaftStatus> {
     long now = clock.nanoTime();
     long interval = intervalNanos();
     boolean paused = now - checkedNanos > interval * CHECKS_PER_DEADLINE / 2;
+    starvation.update(now - checkedNanos - interval, member.deadlines().progressTimeout());
     runningNanos += paused ? interval : now - checkedNanos;
     checkedNanos = now;
     dueNanos = now + interval;
@@ -138,7 +149,8 @@ public final class HealthMonitor implements Lane<RaftStatus> {
   }
 
   private static void logHealthChanges(Health before, Health after) {
-    if (before.getSickness() != after.getSickness()) {
+    // The cause can change with every check, as on a thin link. The findings name a lasting one.
+    if ((before.getSickness() == Sickness.NONE) != (after.getSickness() == Sickness.NONE)) {
       LOG.atInfo()
           .addKeyValue("sickness", after.getSickness())
           .log("the health of this member changed");

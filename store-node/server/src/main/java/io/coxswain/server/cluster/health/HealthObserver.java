@@ -25,6 +25,8 @@ final class HealthObserver {
   private final HealthLinks network;
   private final Deadlines deadlines;
   private final LongSupplier appliedIndex;
+  private final LongSupplier compactedRevision;
+  private final StarvationMeter starvation;
   private final Clock clock;
   private final Map<Long, LinkTracker> links = new TreeMap<>();
   private final LagMeter log = new LagMeter();
@@ -32,10 +34,12 @@ final class HealthObserver {
   private final LagMeter apply = new LagMeter();
   private final LagMeter commit = new LagMeter();
 
-  HealthObserver(HealthLinks network, Deadlines deadlines, LongSupplier appliedIndex, Clock clock) {
-    this.network = network;
-    this.deadlines = deadlines;
-    this.appliedIndex = appliedIndex;
+  HealthObserver(HealthMonitor.Context member, StarvationMeter starvation, Clock clock) {
+    this.network = member.network();
+    this.deadlines = member.deadlines();
+    this.appliedIndex = member.appliedIndex();
+    this.compactedRevision = member.compactedRevision();
+    this.starvation = starvation;
     this.clock = clock;
   }
 
@@ -51,8 +55,11 @@ final class HealthObserver {
         HealthReport.newBuilder()
             .setTerm(status.term())
             .setLeaderId(status.leader())
-            .setSickness(before.getSickness())
+            // The rules need the last symptoms, and not a sickness that a hold has kept.
+            .setSickness(before.getRecovering() ? Health.Sickness.NONE : before.getSickness())
             .setRecovering(before.getRecovering())
+            .setCompactedRevision(compactedRevision.getAsLong())
+            .setPausedPercent(starvation.pausedPercent())
             .setCommitStalled(
                 commit.update(proposed, status.commit(), nowMillis).stallMillis() >= 2 * deadline);
 
@@ -83,6 +90,7 @@ final class HealthObserver {
         log.update(committed, status.commit(), nowMillis),
         disk.update(Math.min(committed, status.lastIndex()), status.persisted(), nowMillis),
         apply.update(applicable, appliedIndex.getAsLong(), nowMillis),
+        starvation.isStarved(),
         deadline);
   }
 

@@ -125,7 +125,7 @@ public final class PauseMonitor implements Lane<Void> {
 
   /// How long this process was paused between the two times. It includes a pause that the monitor
   /// has not recorded yet, because the caller's thread may resume first.
-  long pausedNanos(long sinceNanos, long nowNanos) {
+  public long pausedNanos(long sinceNanos, long nowNanos) {
     long unrecorded = Math.max(0, nowNanos - wakeAtNanos);
     return unrecorded + recent.totalNanos(sinceNanos);
   }

@@ -12,6 +12,7 @@ import io.netty.util.internal.ThreadExecutorMap;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -73,6 +74,18 @@ public final class NettyLoops implements CallerLoop, AutoCloseable {
       return true;
     } catch (RejectedExecutionException closing) {
       return false;
+    }
+  }
+
+  /// Returns a future that completes when every loop has run a task, or the loops are stopping.
+  public CompletableFuture<Void> probe() {
+    try {
+      return CompletableFuture.allOf(
+          background.keySet().stream()
+              .map(loop -> CompletableFuture.runAsync(() -> {}, loop))
+              .toArray(CompletableFuture<?>[]::new));
+    } catch (RejectedExecutionException stopping) {
+      return CompletableFuture.completedFuture(null);
     }
   }
 

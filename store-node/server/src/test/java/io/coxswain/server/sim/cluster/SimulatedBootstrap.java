@@ -40,6 +40,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /// How a member on a [SimulatedHost] comes to take part: it asks the others who it is and whether they remember
@@ -159,6 +160,7 @@ final class SimulatedBootstrap {
                 },
                 WorkObserver.NONE,
                 begun::countStreamEnding,
+                CompletableFuture::allOf,
                 ends::removed));
     begun.inbox.startServing(core);
     if (host.hasLostItsDisk()) {

@@ -1,0 +1,75 @@
+package io.coxswain.server.cluster.health;
+
+import io.coxswain.server.base.world.Clock;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongBinaryOperator;
+import java.util.function.Supplier;
+
+/// Detects that this process runs too little to answer its clients in time. It uses the real clock,
+/// whereas the other health measurements leave out pauses. Confined to the [HealthMonitor]'s lane.
+///
+/// Starvation needs two signs: the process is paused for most of the time, and work repeatedly waits
+/// for half a progress deadline. A throttled member that keeps up shows only the first, and an
+/// overloaded one only the second. Starvation lasts for as long as the first sign, because the
+/// second one disappears when the clients have moved.
+final class StarvationMeter {
+  private static final int PAUSED_PERCENT_MIN = 50;
+  private static final int PAUSE_WINDOW_DEADLINES = 2;
+
+  /// How many health checks must see a long wait. A single pause delays only one of them.
+  private static final int SLOW_CHECKS_MIN = 3;
+
+  private static final int SLOW_WINDOW_DEADLINES = 8;
+
+  private final LongBinaryOperator pausedNanos;
+  private final Supplier<CompletableFuture<?>> clientLoopProbe;
+  private final Clock clock;
+  private final ArrayDeque<Long> slowChecks = new ArrayDeque<>();
+  private CompletableFuture<?> probe = CompletableFuture.completedFuture(null);
+  private long probeStartNanos;
+  private int pausedPercent;
+  private boolean starved;
+
+  /// @param pausedNanos how long the process was paused between two times
+  /// @param clientLoopProbe returns a future that completes when every client event loop has run a
+  ///     task
+  StarvationMeter(
+      LongBinaryOperator pausedNanos, Supplier<CompletableFuture<?>> clientLoopProbe, Clock clock) {
+    this.pausedNanos = pausedNanos;
+    this.clientLoopProbe = clientLoopProbe;
+    this.clock = clock;
+  }
+
+  /// Takes the measurements of one health check.
+  ///
+  /// @param lateNanos how late this check is
+  void update(long lateNanos, Duration deadline) {
+    long now = clock.nanoTime();
+    long window = PAUSE_WINDOW_DEADLINES * deadline.toNanos();
+    pausedPercent = Math.clamp(100 * pausedNanos.applyAsLong(now - window, now) / window, 0, 100);
+
+    long waitedNanos = Math.max(lateNanos, probe.isDone() ? 0 : now - probeStartNanos);
+    if (waitedNanos >= deadline.toNanos() / 2) {
+      slowChecks.add(now);
+    }
+    slowChecks.removeIf(check -> now - check > SLOW_WINDOW_DEADLINES * deadline.toNanos());
+    starved =
+        pausedPercent >= PAUSED_PERCENT_MIN && (starved || slowChecks.size() >= SLOW_CHECKS_MIN);
+
+    // Probe only while pauses are building up, so that an idle member does not wake its loops.
+    if (probe.isDone() && !starved && 2 * pausedPercent >= PAUSED_PERCENT_MIN) {
+      probeStartNanos = now;
+      probe = clientLoopProbe.get();
+    }
+  }
+
+  int pausedPercent() {
+    return pausedPercent;
+  }
+
+  boolean isStarved() {
+    return starved;
+  }
+}

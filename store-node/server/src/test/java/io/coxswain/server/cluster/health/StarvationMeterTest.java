@@ -1,0 +1,66 @@
+package io.coxswain.server.cluster.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coxswain.server.base.world.FakeClock;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class StarvationMeterTest {
+  private static final Duration DEADLINE = Duration.ofSeconds(6);
+
+  private final FakeClock clock = new FakeClock();
+  private CompletableFuture<?> loopsRun = CompletableFuture.completedFuture(null);
+  private int pausedPercent;
+  private int probes;
+  private final StarvationMeter meter =
+      new StarvationMeter(
+          (from, to) -> (to - from) * pausedPercent / 100,
+          () -> {
+            probes++;
+            return loopsRun;
+          },
+          clock);
+
+  private boolean isStarvedAfter(int checks) {
+    for (int i = 0; i < checks; i++) {
+      clock.advanceSeconds(1);
+      meter.update(0, DEADLINE);
+    }
+    return meter.isStarved();
+  }
+
+  @Test
+  void aMemberThatRunsNormallyDoesNotWakeItsClientLoops() {
+    loopsRun = new CompletableFuture<>();
+    assertThat(isStarvedAfter(100)).isFalse();
+    assertThat(probes).isZero();
+  }
+
+  @Test
+  void aThrottledMemberThatKeepsUpIsNotStarved() {
+    pausedPercent = 95;
+    assertThat(isStarvedAfter(100)).isFalse();
+  }
+
+  @Test
+  void aSinglePauseIsNoStarvation() {
+    pausedPercent = 100;
+    meter.update(Duration.ofMinutes(1).toNanos(), DEADLINE);
+    assertThat(isStarvedAfter(6)).isFalse();
+  }
+
+  @Test
+  void starvationBeginsWithWaitingWorkAndLastsUntilThePausesEnd() {
+    pausedPercent = 95;
+    loopsRun = new CompletableFuture<>();
+    assertThat(isStarvedAfter(6)).isTrue();
+
+    loopsRun.complete(null);
+    assertThat(isStarvedAfter(100)).isTrue();
+
+    pausedPercent = 10;
+    assertThat(isStarvedAfter(1)).isFalse();
+  }
+}
