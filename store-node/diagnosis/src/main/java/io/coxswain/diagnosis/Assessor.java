@@ -18,6 +18,7 @@ import java.util.Optional;
 /// Runs one assessment round: plans the timeouts and the leader's site, and derives findings from
 /// the same measurements.
 ///
+/// @param sick the other voters that report to be sick
 /// @param timing the current timeouts, which belong to `epoch`
 /// @param changing whether the membership has just changed, or a snapshot transfer is in progress
 /// @param leases whether the cluster has any leases
@@ -25,6 +26,7 @@ import java.util.Optional;
 /// @param unixMillis the wall-clock time, used only to timestamp findings
 public record Assessor(
     ClusterTelemetry cluster,
+    List<Long> sick,
     Timing timing,
     long epoch,
     long term,
@@ -59,7 +61,7 @@ public record Assessor(
     TempoBounds bounds = timeoutBounds(before.getPolicy());
     Thresholds limits =
         new Thresholds(timing.heartbeatMillis(), timing.electionMillis(), bounds.profile(), 1);
-    Measurements measured = input.toMeasurements(history, leases, limits);
+    Measurements measured = input.toMeasurements(history, leases, limits, sick);
     TempoPlan plan =
         TempoPlanner.plan(
             new TempoInput(measured, timing, bounds, disturbed, elapsedMillis),

@@ -7,18 +7,28 @@ import io.coxswain.tempo.LinkMeasurement;
 import io.coxswain.tempo.Measurements;
 import io.coxswain.tempo.Stall;
 import io.coxswain.tempo.TempoMemory;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Converts between telemetry messages and the planner's types, which identify members by name.
 record PlannerInput(ClusterTelemetry cluster) {
 
-  Measurements toMeasurements(StallHistory history, boolean hasLeases, Thresholds limits) {
+  /// Leaves out the links and disks of `sick` voters, as if those were down, if the other voters form
+  /// a quorum. Longer timeouts would not help a sick member, and would delay every failover.
+  Measurements toMeasurements(
+      StallHistory history, boolean hasLeases, Thresholds limits, List<Long> sick) {
+    long healthy =
+        cluster.voters().stream()
+            .filter(id -> cluster.isLiveVoter(id) && !sick.contains(id))
+            .count();
+    List<Long> ignored = healthy > cluster.voters().size() / 2 ? sick : List.of();
     return new Measurements(
         cluster.isLeader() ? Optional.of(cluster.name(cluster.self())) : Optional.empty(),
         cluster.voters().stream().map(cluster::name).collect(Collectors.toSet()),
         cluster.spareTieBreakers().stream().map(cluster::name).collect(Collectors.toSet()),
         cluster.voterLinks().stream()
+            .filter(link -> !ignored.contains(link.from()) && !ignored.contains(link.to()))
             .map(link ->
                 new LinkMeasurement(
                     cluster.name(link.from()),
@@ -27,6 +37,7 @@ record PlannerInput(ClusterTelemetry cluster) {
             .toList(),
         history.stalls().stream().map(this::toStall).toList(),
         cluster.voters().stream()
+            .filter(id -> !ignored.contains(id))
             .mapToDouble(id -> cluster.telemetryOf(id).getDisk().getP99Millis())
             .max()
             .orElse(0),

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 final class Patient {
   private final NavigableMap<Long, Telemetry.Builder> members = new TreeMap<>();
   final Map<Long, Site> sites = new TreeMap<>();
+  List<Long> sick = List.of();
   Timing timing = new Timing(50, 500, 50);
   Assessment assessment = Assessment.getDefaultInstance();
   private long epoch = 1;
@@ -137,7 +138,7 @@ final class Patient {
     for (int i = 0; i < seconds; i += 2) {
       nowMillis += 2000;
       Assessor.Result result =
-          new Assessor(telemetry(), timing, epoch, 7, false, false, 2000, nowMillis)
+          new Assessor(telemetry(), sick, timing, epoch, 7, false, false, 2000, nowMillis)
               .assess(assessment);
       assessment = result.assessment();
       result.change().ifPresent(this::retime);

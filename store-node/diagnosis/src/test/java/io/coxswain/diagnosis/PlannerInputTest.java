@@ -3,6 +3,7 @@ package io.coxswain.diagnosis;
 import static io.coxswain.diagnosis.Patient.recurring;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +32,18 @@ class PlannerInputTest {
     patient.after(60);
     assertThat(patient.timing.electionMillis()).isEqualTo(500);
     patient.link(2, 1).setRoundTripMillis(133);
+    patient.after(20);
+    assertThat(patient.timing.electionMillis()).isEqualTo(1600);
+  }
+
+  @Test
+  void theLinksOfASickMemberRaiseNoTimeoutUnlessTheQuorumNeedsIt() {
+    patient.roundTrip(1, 3, 133);
+    patient.sick = List.of(3L);
+    patient.after(60);
+    assertThat(patient.timing.electionMillis()).isEqualTo(500);
+
+    patient.sick = List.of(2L, 3L);
     patient.after(20);
     assertThat(patient.timing.electionMillis()).isEqualTo(1600);
   }

@@ -50,7 +50,7 @@ final class Core {
   /// or removed. The set may hold the leader even if the local membership does not list it.
   private final Set<Long> gone = new HashSet<>();
 
-  private List<Long> rankedLast = List.of();
+  private Input.RankLast rankedLast = new Input.RankLast(List.of(), List.of());
   private long ignoredMessages;
 
   /// See [RaftNode#lostEntryIndex()].
@@ -97,7 +97,7 @@ final class Core {
       case Input.StepDown(long successor) -> stepDown(successor);
       case Input.WidenTimer(long electionNanos) -> timing.setLocalMinElectionTimeout(electionNanos);
       case Input.AwaitQuorum(long nanos) -> timing.setQuorumWait(nanos);
-      case Input.RankLast(List<Long> voters) -> rankedLast = voters;
+      case Input.RankLast ranking -> rankedLast = ranking;
       case Input.Hint hint -> {
         trackLiveness(hint);
         role.onHint(hint);
@@ -122,8 +122,11 @@ final class Core {
     return gone.contains(peer);
   }
 
-  boolean isRankedLastForElection(long peer) {
-    return rankedLast.contains(peer);
+  Eligibility eligibilityOf(long peer) {
+    if (rankedLast.sick().contains(peer)) {
+      return Eligibility.SICK;
+    }
+    return rankedLast.ineligible().contains(peer) ? Eligibility.INELIGIBLE : Eligibility.ELIGIBLE;
   }
 
   /// Drops removed members from `gone`. They never send another message, and no election waits for

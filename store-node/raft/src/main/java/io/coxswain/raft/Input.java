@@ -124,12 +124,15 @@ public sealed interface Input {
     }
   }
 
-  /// Sets the voters that should be the last to succeed this member as leader. The leader ranks
-  /// them last in its heartbeats, which affects only the order in which the followers' election
-  /// timers expire.
-  record RankLast(List<Long> voters) implements Input {
+  /// Sets the voters that should be the last to succeed this member as leader. The ranking decides
+  /// the order in which the followers' election timers expire, and [RaftStatus#successors()].
+  ///
+  /// @param ineligible the voters that come after all eligible ones
+  /// @param sick the voters that come after those
+  record RankLast(List<Long> ineligible, List<Long> sick) implements Input {
     public RankLast {
-      voters = List.copyOf(voters);
+      ineligible = List.copyOf(ineligible);
+      sick = List.copyOf(sick);
     }
   }
 }

@@ -117,15 +117,15 @@ final class Peers {
         .allMatch(peer -> peer.timingEpoch() >= epoch);
   }
 
-  /// The other voters in the order in which they should campaign: by longest log, followed by those
-  /// that are ranked last, and then by unresponsive ones.
+  /// The other voters in the order in which they should campaign, which is that of [SuccessorRank].
   List<Long> successionOrder(long windowNanos) {
     List<Peer> voters = votersThatAcked(0);
     voters.sort(
-        Comparator.comparingInt(
-                (Peer peer) -> peer.isRecentlyActive(core.now(), windowNanos) ? 0 : 1)
-            .thenComparing(peer -> core.isRankedLastForElection(peer.id))
-            .thenComparingLong(peer -> -peer.progress.match()));
+        Comparator.comparing(peer ->
+            new SuccessorRank(
+                peer.isRecentlyActive(core.now(), windowNanos),
+                core.eligibilityOf(peer.id),
+                peer.progress.match())));
     List<Long> ids = new ArrayList<>(voters.size());
     voters.forEach(peer -> ids.add(peer.id));
     return ids;

@@ -3,6 +3,7 @@ package io.coxswain.raft;
 import io.coxswain.raft.progress.ProgressState;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -55,19 +56,23 @@ public record RaftStatus(
     progress = Collections.unmodifiableMap(new TreeMap<>(progress));
   }
 
-  /// The best target for a leader transfer: the recently active voter with the longest log, which
-  /// needs the least catching up. A voter that is ranked last is chosen only if there is no other.
-  /// Empty unless this member is the leader.
+  /// The other voters with their progress, from the best successor to the worst: responsive voters
+  /// first, then by [Eligibility], and then by the longest log. Every choice of a successor starts
+  /// from this list. Empty unless this member is the leader.
+  public List<Map.Entry<Long, PeerProgress>> successors() {
+    return progress.entrySet().stream()
+        .filter(peer -> !peer.getValue().learner())
+        .sorted(Map.Entry.comparingByValue(Comparator.comparing(PeerProgress::rank)))
+        .toList();
+  }
+
+  /// The first of the [#successors()], if it is responsive.
   ///
   /// @param except a member to exclude, or [MemberId#NONE]
   public Optional<Long> bestTransferee(long except) {
-    return progress.entrySet().stream()
-        .filter(peer -> peer.getKey() != except)
-        .filter(peer -> !peer.getValue().learner() && peer.getValue().recentlyActive())
-        .max(
-            Map.Entry.comparingByValue(
-                Comparator.comparing((PeerProgress peer) -> !peer.rankedLast())
-                    .thenComparingLong(PeerProgress::match)))
+    return successors().stream()
+        .filter(peer -> peer.getKey() != except && peer.getValue().recentlyActive())
+        .findFirst()
         .map(Map.Entry::getKey);
   }
 
@@ -83,7 +88,7 @@ public record RaftStatus(
   /// @param inflightBytes the size of the unacknowledged entries
   /// @param pendingSnapshot the minimum index of the snapshot being sent, or 0
   /// @param timingEpoch the newest timing epoch that it has acknowledged
-  /// @param rankedLast see [Input.RankLast]
+  /// @param eligibility see [Input.RankLast]
   public record PeerProgress(
       long match,
       long next,
@@ -95,7 +100,15 @@ public record RaftStatus(
       long inflightBytes,
       long pendingSnapshot,
       long timingEpoch,
-      boolean rankedLast) {
+      Eligibility eligibility) {
     public static final long NEVER_HEARD = -1;
+
+    public boolean isEligible() {
+      return eligibility == Eligibility.ELIGIBLE;
+    }
+
+    private SuccessorRank rank() {
+      return new SuccessorRank(recentlyActive, eligibility, match);
+    }
   }
 }

@@ -53,7 +53,7 @@ final class StatusReport {
               progress.inflightBytes(),
               progress.pendingSnapshot(),
               peer.timingEpoch(),
-              leader.core.isRankedLastForElection(peer.id)));
+              leader.core.eligibilityOf(peer.id)));
     }
     return byId;
   }

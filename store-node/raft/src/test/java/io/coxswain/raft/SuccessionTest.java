@@ -22,7 +22,8 @@ class SuccessionTest {
   @ValueSource(longs = {2, 3, 4, 5})
   void heartbeatsRankAnIneligibleVoterLast(long ineligible) {
     CountingCluster cluster = new CountingCluster(5);
-    cluster.step(1, new Input.RankLast(List.of(ineligible)));
+    long sick = ineligible == 2 ? 3 : 2;
+    cluster.step(1, new Input.RankLast(List.of(ineligible), List.of(sick)));
 
     cluster.member(1).pass(LoneMember.TIMING.heartbeatNanos());
 
@@ -33,6 +34,6 @@ class SuccessionTest {
             .sorted(Comparator.comparingInt(Message.Heartbeat::rank))
             .map(Message::to)
             .toList();
-    assertThat(succession).as("the order of succession").hasSize(4).endsWith(ineligible);
+    assertThat(succession).as("the order of succession").hasSize(4).endsWith(ineligible, sick);
   }
 }

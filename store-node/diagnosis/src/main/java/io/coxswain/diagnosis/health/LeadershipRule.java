@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Decides whether the leader should transfer leadership to a healthier or better connected voter.
 public final class LeadershipRule {
@@ -16,14 +16,14 @@ public final class LeadershipRule {
   /// A possible successor: a voter that is neither the leader nor a tie-breaker.
   ///
   /// @param match the voter's match index
-  /// @param unfit whether the diagnosis has found the voter too slow to lead
+  /// @param unfit whether the voter is ineligible to lead
   public record Candidate(long id, long match, boolean unfit) {}
 
   /// Why leadership moves.
   public enum Reason {
     /// The leader's entries reach no quorum. The successor cannot catch up, so the leader steps down.
     NO_QUORUM,
-    /// The leader fails to persist or apply entries that the other voters commit.
+    /// The leader is starved, or fails to persist or apply entries that the other voters commit.
     SICK,
     /// The successor reaches every voter that the leader reaches, and at least one more. Each such
     /// transfer increases the number of reached voters, so the transfers cannot cycle.
@@ -37,31 +37,29 @@ public final class LeadershipRule {
   ///
   /// @param cluster the leader's view of the cluster
   /// @param sickness the leader's own sickness
+  /// @param candidates in the order of Raft's ranking of successors
   public static Optional<Move> chooseTransfer(
       Connectivity cluster, Sickness sickness, List<Candidate> candidates) {
     List<Long> reached = cluster.reachableVoters(cluster.self(), State.LATE);
     if (!cluster.isQuorum(reached.size())) {
-      return chooseSuccessor(
-              cluster,
-              candidates,
-              candidate -> cluster.reachesQuorum(candidate.id(), State.VERIFIED))
-          .map(id -> new Move(id, Reason.NO_QUORUM));
+      // The successor cannot catch up, and voters reject a log that is shorter than their own.
+      return healthy(cluster, candidates)
+          .filter(candidate -> cluster.reachesQuorum(candidate.id(), State.VERIFIED))
+          .max(Comparator.comparingLong(Candidate::match))
+          .map(candidate -> new Move(candidate.id(), Reason.NO_QUORUM));
     }
     if (sickness != Sickness.NONE) {
-      return chooseSuccessor(
-              cluster,
-              candidates,
-              candidate ->
-                  reached.contains(candidate.id())
-                      && cluster.reachesQuorum(candidate.id(), State.UP))
-          .map(id -> new Move(id, Reason.SICK));
+      return healthy(cluster, candidates)
+          .filter(candidate ->
+              reached.contains(candidate.id()) && cluster.reachesQuorum(candidate.id(), State.UP))
+          .findFirst()
+          .map(candidate -> new Move(candidate.id(), Reason.SICK));
     }
-    return chooseSuccessor(
-            cluster,
-            candidates,
-            candidate ->
-                !candidate.unfit() && reachesMoreVotersThanLeader(cluster, candidate, reached))
-        .map(id -> new Move(id, Reason.BETTER_CONNECTED));
+    return healthy(cluster, candidates)
+        .filter(candidate -> !candidate.unfit())
+        .filter(candidate -> reachesMoreVotersThanLeader(cluster, candidate, reached))
+        .findFirst()
+        .map(candidate -> new Move(candidate.id(), Reason.BETTER_CONNECTED));
   }
 
   private static boolean reachesMoreVotersThanLeader(
@@ -73,17 +71,8 @@ public final class LeadershipRule {
         && cluster.reachableVoters(candidate.id(), State.VERIFIED).containsAll(reachedByLeader);
   }
 
-  /// Chooses a healthy candidate that satisfies `isSuitable`. The longest log wins, because voters
-  /// reject a candidate whose log is shorter than their own.
-  private static Optional<Long> chooseSuccessor(
-      Connectivity cluster, List<Candidate> candidates, Predicate<Candidate> isSuitable) {
-    return candidates.stream()
-        .filter(
-            candidate -> !cluster.isSickOrRecovering(candidate.id()) && isSuitable.test(candidate))
-        .max(
-            Comparator.comparingLong(Candidate::match)
-                .thenComparing(candidate -> !candidate.unfit()))
-        .map(Candidate::id);
+  private static Stream<Candidate> healthy(Connectivity cluster, List<Candidate> candidates) {
+    return candidates.stream().filter(candidate -> !cluster.isSickOrRecovering(candidate.id()));
   }
 
   /// Returns the voters that should not lead. A sick or recovering voter would have to transfer

@@ -10,10 +10,10 @@ import io.coxswain.raft.RoleKind;
 import io.coxswain.server.base.lane.Mailbox;
 import io.coxswain.server.cluster.consensus.ConsensusEvent;
 import io.coxswain.server.statemachine.contract.Membership.Member;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +30,7 @@ final class HealthLeaderTransfers {
   private final Mailbox<ConsensusEvent> consensus;
   private boolean moveWantedInLastCheck;
   private int checksUntilRetry;
+  private LeadershipRule.@Nullable Reason lastReason;
 
   HealthLeaderTransfers(Mailbox<ConsensusEvent> consensus) {
     this.consensus = consensus;
@@ -53,9 +54,14 @@ final class HealthLeaderTransfers {
 
   private void transferOrStepDown(RaftStatus status, LeadershipRule.Move move) {
     boolean stepsDown = move.reason() == LeadershipRule.Reason.NO_QUORUM;
-    if (!stepsDown && (checksUntilRetry > 0 || status.transferee() != MemberId.NONE)) {
+    // A transfer that failed for a lesser reason must not keep a sick member in office.
+    boolean hasFallenSick =
+        move.reason() == LeadershipRule.Reason.SICK && lastReason != LeadershipRule.Reason.SICK;
+    boolean mustWait = checksUntilRetry > 0 && !hasFallenSick;
+    if (!stepsDown && (mustWait || status.transferee() != MemberId.NONE)) {
       return;
     }
+    lastReason = move.reason();
     checksUntilRetry = RETRY_CHECKS;
     consensus.offerUrgent(
         stepsDown
@@ -70,20 +76,19 @@ final class HealthLeaderTransfers {
   private static String describe(LeadershipRule.Reason reason) {
     return switch (reason) {
       case NO_QUORUM -> "the entries of this member reach no quorum";
-      case SICK -> "this member does not persist or apply committed entries";
+      case SICK -> "this member is starved, or does not persist or apply committed entries";
       case BETTER_CONNECTED -> "that voter reaches more voters than this member";
     };
   }
 
   private static List<LeadershipRule.Candidate> successorCandidates(
       RaftStatus status, List<Member> members) {
-    List<LeadershipRule.Candidate> candidates = new ArrayList<>();
-    for (Member member : members) {
-      RaftStatus.PeerProgress peer = status.progress().get(member.id());
-      if (peer != null && !peer.learner() && !member.isTieBreaker()) {
-        candidates.add(new LeadershipRule.Candidate(member.id(), peer.match(), peer.rankedLast()));
-      }
-    }
-    return candidates;
+    List<Long> tieBreakers = members.stream().filter(Member::isTieBreaker).map(Member::id).toList();
+    return status.successors().stream()
+        .filter(peer -> !tieBreakers.contains(peer.getKey()))
+        .map(peer ->
+            new LeadershipRule.Candidate(
+                peer.getKey(), peer.getValue().match(), !peer.getValue().isEligible()))
+        .toList();
   }
 }

@@ -9,7 +9,6 @@ import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.base.world.StateStore;
 import io.coxswain.server.cluster.state.DamageMarker;
 import io.coxswain.server.cluster.state.StateFaults;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -123,16 +122,16 @@ public final class DamageMonitor implements Lane<DamageMonitor.Probed> {
   }
 
   /// Chooses an intact voter as the next leader. A lagging voter is excluded, because the transfer
-  /// would block writes. A voter with the lowest leadership rank, such as a tie-breaker, is chosen
+  /// would block writes. A voter that is ineligible to lead, such as a tie-breaker, is chosen
   /// only if the intact voters form a quorum. Otherwise it would transfer leadership back to this
   /// member.
   private static Optional<Long> chooseSuccessor(
       RaftStatus status, Set<Long> intactVoters, boolean othersHaveQuorum) {
-    return status.progress().entrySet().stream()
+    return status.successors().stream()
         .filter(peer -> intactVoters.contains(peer.getKey()))
         .filter(peer -> peer.getValue().match() >= status.commit())
-        .filter(peer -> othersHaveQuorum || !peer.getValue().rankedLast())
-        .min(Map.Entry.comparingByValue(Comparator.comparing(RaftStatus.PeerProgress::rankedLast)))
+        .filter(peer -> othersHaveQuorum || peer.getValue().isEligible())
+        .findFirst()
         .map(Map.Entry::getKey);
   }
 }

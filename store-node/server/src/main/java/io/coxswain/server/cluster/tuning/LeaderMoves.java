@@ -57,7 +57,7 @@ final class LeaderMoves {
     // leadership in its first round, so it uses the current commit index instead.
     List<Long> caughtUp =
         tieBreaker
-            ? votersCaughtUpTo(status, status.commit())
+            ? withoutSickUnlessAllAre(cluster, votersCaughtUpTo(status, status.commit()))
             : filterEligibleVoters(votersCaughtUpTo(status, commitBefore));
     commitBefore = status.commit();
     if (nowNanos - allowedFromNanos < 0 || status.transferee() != MemberId.NONE) {
@@ -83,6 +83,14 @@ final class LeaderMoves {
     return voters.stream().filter(id -> !ineligible.contains(id)).toList();
   }
 
+  /// Removes the sick voters, unless no other voter could succeed a tie-breaker.
+  private List<Long> withoutSickUnlessAllAre(ClusterTelemetry cluster, List<Long> voters) {
+    List<Long> sick = health.get().getSickIdsList();
+    List<Long> healthy =
+        voters.stream().filter(id -> !sick.contains(id) && !cluster.isTieBreaker(id)).toList();
+    return healthy.isEmpty() ? voters : healthy;
+  }
+
   private static Optional<Long> chooseNonTieBreaker(
       ClusterTelemetry cluster, Assessment assessment, List<Long> caughtUp) {
     Optional<Long> successor =
@@ -97,7 +105,7 @@ final class LeaderMoves {
   private static Optional<Long> chooseHealthierVoter(
       RaftStatus status, ClusterTelemetry cluster, List<Long> ineligible, List<Long> caughtUp) {
     List<LeaderEligibility.TransferCandidate> candidates =
-        status.progress().entrySet().stream()
+        status.successors().stream()
             .filter(peer -> caughtUp.contains(peer.getKey()))
             .map(peer -> toTransferCandidate(status, peer.getKey(), peer.getValue()))
             .toList();
@@ -136,13 +144,10 @@ final class LeaderMoves {
     return successor;
   }
 
-  /// The other voters that respond and have the entries up to this index.
+  /// The other voters that respond and have the entries up to this index, best successor first.
   private static List<Long> votersCaughtUpTo(RaftStatus status, long index) {
-    return status.progress().entrySet().stream()
-        .filter(peer ->
-            !peer.getValue().learner()
-                && peer.getValue().recentlyActive()
-                && peer.getValue().match() >= index)
+    return status.successors().stream()
+        .filter(peer -> peer.getValue().recentlyActive() && peer.getValue().match() >= index)
         .map(Map.Entry::getKey)
         .toList();
   }

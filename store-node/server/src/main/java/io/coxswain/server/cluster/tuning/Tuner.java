@@ -43,7 +43,8 @@ import java.util.stream.Stream;
 public final class Tuner implements Lane<Tuner.Event> {
   private static final long ROUND_NANOS = 2_000_000_000L;
 
-  /// The interval of the check for a stalled disk, which starts a round early.
+  /// The interval of the check for a stalled disk, which starts a round early. The ranking of
+  /// successors follows the health check at the same interval.
   private static final long STALL_NANOS = MILLISECONDS.toNanos(LeaderEligibility.STALL_MILLIS);
 
   private final Mailbox<Event> own;
@@ -164,6 +165,7 @@ public final class Tuner implements Lane<Tuner.Event> {
   public void onDeadline() {
     long now = clock.nanoTime();
     nextCheckNanos = now + STALL_NANOS;
+    actions.rankSuccessors(member.health().get());
     if (now - roundNanos > ROUND_NANOS - STALL_NANOS / 2
         || member.measured().meters().disk().oldestUnsyncedNanos() > STALL_NANOS
         || leadsAsTieBreaker()) {
@@ -258,6 +260,7 @@ public final class Tuner implements Lane<Tuner.Event> {
     Assessor.Result result =
         new Assessor(
                 cluster,
+                member.health().get().getSickIdsList(),
                 Timing.ofNanos(
                     timing.heartbeatNanos(), timing.electionNanos(), timing.jitterNanos()),
                 timing.epoch(),
@@ -290,6 +293,7 @@ public final class Tuner implements Lane<Tuner.Event> {
     assessment = next.toBuilder().setPolicy(newer ? received : before.getPolicy()).build();
     actions.setIneligibleVoters(
         Stream.concat(next.getUnfitIdsList().stream(), tieBreakers().stream()).distinct().toList());
+    actions.rankSuccessors(member.health().get());
     FindingLog.logChanges(Findings.of(before), Findings.of(next));
   }
 

@@ -2,6 +2,7 @@ package io.coxswain.server.cluster.tuning;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import io.coxswain.api.telemetry.Health;
 import io.coxswain.raft.Bytes;
 import io.coxswain.raft.Input;
 import io.coxswain.raft.Payload;
@@ -11,6 +12,7 @@ import io.coxswain.server.base.lane.Mailbox;
 import io.coxswain.server.cluster.consensus.ConsensusEvent;
 import io.coxswain.server.cluster.timing.TimingFloor;
 import java.util.List;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +29,7 @@ final class TuningActions {
   private long widenedNanos;
   private long quorumWaitMillis;
   private List<Long> ineligibleVoters = List.of();
+  private Input.RankLast ranking = new Input.RankLast(List.of(), List.of());
 
   TuningActions(Mailbox<ConsensusEvent> consensus) {
     this.consensus = consensus;
@@ -56,12 +59,22 @@ final class TuningActions {
   }
 
   void setIneligibleVoters(List<Long> ineligible) {
-    if (!ineligible.equals(ineligibleVoters) && submit(new Input.RankLast(ineligible))) {
-      ineligibleVoters = ineligible;
+    ineligibleVoters = ineligible;
+  }
+
+  /// Gives the Raft core its ranking of successors, from the assessment and the health check.
+  void rankSuccessors(Health health) {
+    Input.RankLast wanted =
+        new Input.RankLast(
+            Stream.concat(ineligibleVoters.stream(), health.getIneligibleIdsList().stream())
+                .toList(),
+            health.getSickIdsList());
+    if (!wanted.equals(ranking) && submit(wanted)) {
+      ranking = wanted;
     }
   }
 
-  /// The ineligible voters that were last sent to the consensus lane.
+  /// The tie-breakers, and the voters that the last assessment has found too slow to lead.
   List<Long> ineligibleVoters() {
     return ineligibleVoters;
   }

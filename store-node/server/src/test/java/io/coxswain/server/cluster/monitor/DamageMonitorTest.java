@@ -3,6 +3,7 @@ package io.coxswain.server.cluster.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.raft.ConfState;
+import io.coxswain.raft.Eligibility;
 import io.coxswain.raft.RaftStatus;
 import io.coxswain.raft.RoleKind;
 import io.coxswain.raft.Timing;
@@ -105,7 +106,7 @@ class DamageMonitorTest {
                 0,
                 0,
                 0,
-                tieBreakers.contains(id)));
+                tieBreakers.contains(id) ? Eligibility.INELIGIBLE : Eligibility.ELIGIBLE));
       }
     }
     return new RaftStatus(

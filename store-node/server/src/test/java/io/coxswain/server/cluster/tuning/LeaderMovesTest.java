@@ -8,6 +8,7 @@ import io.coxswain.api.telemetry.Health;
 import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.diagnosis.ClusterTelemetry;
 import io.coxswain.raft.ConfState;
+import io.coxswain.raft.Eligibility;
 import io.coxswain.raft.RaftStatus;
 import io.coxswain.raft.RoleKind;
 import io.coxswain.raft.Timing;
@@ -61,7 +62,7 @@ class LeaderMovesTest {
     Timing timing = new Timing(1, SECOND / 10, SECOND, SECOND / 2);
     RaftStatus.PeerProgress follower =
         new RaftStatus.PeerProgress(
-            9, 10, ProgressState.REPLICATE, false, true, 0, 0, 0, 0, 1, false);
+            9, 10, ProgressState.REPLICATE, false, true, 0, 0, 0, 0, 1, Eligibility.ELIGIBLE);
     return new RaftStatus(
         1,
         term,

@@ -197,6 +197,7 @@ final class ReplayedMember {
     assessment =
         new Assessor(
                 all,
+                List.of(),
                 timing,
                 round.value(2),
                 status.term(),

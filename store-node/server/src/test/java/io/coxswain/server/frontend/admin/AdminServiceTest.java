@@ -27,6 +27,7 @@ import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.api.telemetry.TimingPolicy;
 import io.coxswain.diagnosis.Assessor;
 import io.coxswain.raft.ConfState;
+import io.coxswain.raft.Eligibility;
 import io.coxswain.raft.RaftStatus;
 import io.coxswain.raft.RoleKind;
 import io.coxswain.raft.Timing;
@@ -334,7 +335,17 @@ class AdminServiceTest {
         Map.of(
             OTHER,
             new RaftStatus.PeerProgress(
-                18, 22, ProgressState.REPLICATE, false, true, 77, 1, 10, 0, 3, false)));
+                18,
+                22,
+                ProgressState.REPLICATE,
+                false,
+                true,
+                77,
+                1,
+                10,
+                0,
+                3,
+                Eligibility.ELIGIBLE)));
   }
 
   private final class FakeTimings implements Timings {

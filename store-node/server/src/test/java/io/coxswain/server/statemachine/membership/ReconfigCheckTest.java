@@ -6,6 +6,7 @@ import io.coxswain.api.error.WireError;
 import io.coxswain.api.site.Site;
 import io.coxswain.raft.ConfChange;
 import io.coxswain.raft.ConfState;
+import io.coxswain.raft.Eligibility;
 import io.coxswain.raft.MemberId;
 import io.coxswain.raft.RaftStatus;
 import io.coxswain.raft.RoleKind;
@@ -59,7 +60,17 @@ class ReconfigCheckTest {
       progress.put(
           id,
           new RaftStatus.PeerProgress(
-              match, match + 1, ProgressState.REPLICATE, learner, healthy, 0, 0, 0, 0, 1, false));
+              match,
+              match + 1,
+              ProgressState.REPLICATE,
+              learner,
+              healthy,
+              0,
+              0,
+              0,
+              0,
+              1,
+              Eligibility.ELIGIBLE));
     }
     if (healthy) {
       longConnected.add(id);
