@@ -51,6 +51,10 @@ import java.util.stream.Stream;
 
 /// Assembles one member's etcd gRPC services and their interceptors, for use with any gRPC server.
 public final class ClientApi {
+  /// The name in `grpc.health.v1` for liveness probes. It is `SERVING` even while this member is
+  /// sick, because a restart would not help.
+  private static final String LIVENESS_SERVICE = "liveness";
+
   private final RequireLeaderStreams leaderRequired;
   private final List<ServerServiceDefinition> services;
   private final List<ServerStreamTracer.Factory> tracers;
@@ -145,6 +149,7 @@ public final class ClientApi {
     callers = new AuthInterceptor(access, backend, loops);
     usage = new UsageService(backend, access, replies, measuring.clock());
     facts = backend.facts();
+    grpcHealth.setStatus(LIVENESS_SERVICE, ServingStatus.SERVING);
     redirects = new Redirects(redirect, facts, loops, metrics, measuring.clock());
     // The last interceptor runs first, so the metrics also count calls that `gate` or `callers`
     // reject.
