@@ -13,8 +13,8 @@ import (
 )
 
 // watch opens a stream of its own. Consecutive streams go to different members.
-func watch(ctx context.Context, client *clientv3.Client, key string) clientv3.WatchChan {
-	events := clientv3.NewWatcher(client).Watch(ctx, key, clientv3.WithCreatedNotify())
+func watch(ctx context.Context, client *clientv3.Client, key string, options ...clientv3.OpOption) clientv3.WatchChan {
+	events := clientv3.NewWatcher(client).Watch(ctx, key, append(options, clientv3.WithCreatedNotify())...)
 	<-events
 	return events
 }
@@ -42,7 +42,8 @@ func TestRequestsAndQuietWatchesLeaveAnIsolatedLeader(t *testing.T) {
 	client, local := connect(t, members...), connect(t, leader)
 	var watches []clientv3.WatchChan
 	for range members {
-		watches = append(watches, watch(ctx, client, key), watch(clientv3.WithRequireLeader(ctx), client, key))
+		progress := clientv3.WithProgressNotify()
+		watches = append(watches, watch(ctx, client, key, progress), watch(clientv3.WithRequireLeader(ctx), client, key, progress))
 	}
 	must(local.Put(ctx, "other", ""))
 	must(local.Compact(ctx, must(local.Put(ctx, "other", "")).Header.Revision))
@@ -55,11 +56,52 @@ func TestRequestsAndQuietWatchesLeaveAnIsolatedLeader(t *testing.T) {
 			t.Fatalf("%d puts made %d versions", version, stored)
 		}
 	}
+	// Each read is different, so that the sick member takes none for the retry of another.
+	for limit := int64(1); limit <= 30; limit++ {
+		must(clientv3.GetStreamToGetResponse(must(client.GetStream(ctx, key, clientv3.WithLimit(limit)))))
+	}
 
 	for _, events := range watches {
 		expectVersions(t, events, 30)
 	}
 	must(local.Get(ctx, "other", clientv3.WithSerializable()))
+}
+
+func TestWatchersThatDidNotAskForProgressGetOnlyTheirEvents(t *testing.T) {
+	ctx, quiet, written := t.Context(), t.Name()+"/quiet", t.Name()+"/written"
+	leader, follower, _ := roles(t)
+	client, writer := connect(t, members...), connect(t, leader)
+	var watches []clientv3.WatchChan
+	watchEverywhere := func(key string) {
+		// A linearizable read makes each member apply the last write.
+		for range members {
+			must(client.Get(ctx, key))
+		}
+		for range members {
+			watches = append(watches, watch(ctx, client, key))
+		}
+	}
+	must(writer.Put(ctx, "other", ""))
+	watchEverywhere(quiet) // These would resume below the compaction.
+	must(writer.Put(ctx, "other", ""))
+	must(writer.Compact(ctx, must(writer.Put(ctx, "other", "")).Header.Revision))
+	watchEverywhere(quiet) // These can move.
+	must(writer.Put(ctx, written, "before"))
+	watchEverywhere(written) // These would resume at an event from before their creation.
+
+	isolate(t, follower)
+	for range 30 {
+		must(client.Get(ctx, quiet))
+	}
+	must(writer.Put(ctx, quiet, "after"))
+	must(writer.Put(ctx, written, "after"))
+	heal()
+
+	for _, events := range watches {
+		if response := <-events; len(response.Events) != 1 || string(response.Events[0].Kv.Value) != "after" {
+			t.Errorf("the next response has the events %v and the error %v", response.Events, response.Err())
+		}
+	}
 }
 
 func TestLoginsDoNotPinTheStreamsOfAClientWithTwoEndpoints(t *testing.T) {

@@ -54,7 +54,7 @@ public enum LimitMetric implements MetricFamily {
       COUNTER,
       "coxswain_client_redirects_total",
       "Calls that this member rejected or ended because it was sick. The client is go, java,"
-          + " patroni or other.",
+          + " patroni, node or other.",
       "client",
       "cause"),
   CLIENT_DRAINS(

@@ -54,7 +54,7 @@ public record WaitingCalls(
         .start(
             threads,
             new InProcessClients(
-                services, CallerIdentity.current(), ChunkedResponses.current().writeClaim()),
+                services, CallerIdentity.current(), ChunkedResponses.current().cleanupClaim()),
             work);
   }
 }

@@ -63,7 +63,7 @@ final class Delivery {
   void sendPart(Watcher watcher, long revision, List<Event> events, boolean moreFragments) {
     watcher.stream()
         .send(new WatchOutlet.Notice.Events(watcher.id(), revision, events, moreFragments));
-    watcher.markEventsSent();
+    watcher.markEventsSent(events);
     sentEvents.add(events.size());
     if (moreFragments) {
       watcher.stream().reserveForFragments(watcher);

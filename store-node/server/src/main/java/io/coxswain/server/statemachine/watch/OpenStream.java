@@ -48,6 +48,7 @@ final class OpenStream implements WatchStream {
   private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
   private Set<Watcher> blocked = new LinkedHashSet<>();
   private long nextId;
+  private boolean progressRequested;
   private boolean progressScheduled;
   private long progressDueNanos;
 
@@ -93,10 +94,10 @@ final class OpenStream implements WatchStream {
   }
 
   @Override
-  public CompletableFuture<Boolean> finish(boolean onlyIfSynced) {
+  public CompletableFuture<Boolean> finish(ResumeRule rule, long compactedElsewhere) {
     CompletableFuture<Boolean> finished = new CompletableFuture<>();
     try {
-      submit(new WatchCommand.Finish(onlyIfSynced, finished));
+      submit(new WatchCommand.Finish(rule, compactedElsewhere, finished));
     } catch (TooManyWatchCommands full) {
       finished.complete(false);
     }
@@ -145,11 +146,6 @@ final class OpenStream implements WatchStream {
       one.reservation().release();
     });
     return pending.map(Pending::command);
-  }
-
-  boolean isSynced() {
-    return watchers.values().stream()
-        .allMatch(watcher -> watcher.state() instanceof WatcherState.Synced);
   }
 
   boolean isClosed() {
@@ -250,6 +246,16 @@ final class OpenStream implements WatchStream {
       nextId++;
     }
     return nextId++;
+  }
+
+  /// Whether the client has ever requested progress on this stream, and so expects responses
+  /// without events.
+  boolean hasRequestedProgress() {
+    return progressRequested;
+  }
+
+  void markProgressRequested() {
+    progressRequested = true;
   }
 
   boolean hasProgressScheduled() {

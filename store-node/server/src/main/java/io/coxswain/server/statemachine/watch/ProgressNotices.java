@@ -1,6 +1,8 @@
 package io.coxswain.server.statemachine.watch;
 
 import io.coxswain.server.base.world.Clock;
+import io.coxswain.server.statemachine.watch.WatchStream.ResumeRule;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -45,6 +47,7 @@ final class ProgressNotices {
   }
 
   void requestProgress(OpenStream stream) {
+    stream.markProgressRequested();
     requested.add(stream);
   }
 
@@ -66,6 +69,10 @@ final class ProgressNotices {
           && stream.watchers().values().stream()
               .allMatch(watcher -> isSyncedAt(watcher, currentRevision))) {
         stream.send(new WatchOutlet.Notice.Progress(ALL_WATCHERS, currentRevision));
+        stream
+            .watchers()
+            .values()
+            .forEach(one -> one.resumePoint().onProgressSent(currentRevision));
         streams.remove();
       }
     }
@@ -88,7 +95,7 @@ final class ProgressNotices {
       for (Watcher watcher : wanting) {
         boolean idle = !watcher.getAndClearEventsSent();
         if (idle && isSyncedAt(watcher, currentRevision) && stream.isReady()) {
-          stream.send(new WatchOutlet.Notice.Progress(watcher.id(), currentRevision));
+          notifyWatcher(watcher, currentRevision);
         }
       }
       if (!wanting.isEmpty()) {
@@ -97,18 +104,66 @@ final class ProgressNotices {
     }
   }
 
-  /// Sends each watcher of a closing stream a progress notification with the revision up to which
-  /// it has all events. A watcher that has not reached its start revision is skipped, because a
-  /// notification would make its client resume before that revision.
-  static void sendFinalProgress(OpenStream stream, long currentRevision) {
+  /// Prepares a stream for its client to resume on another member, as [WatchStream#finish]
+  /// describes. Returns false, and sends nothing, if any watcher could not resume safely.
+  static boolean tryPrepareResume(
+      OpenStream stream, ResumeRule rule, long currentRevision, long compactedRevision) {
+    List<Watcher> notified = new ArrayList<>();
     for (Watcher watcher : stream.watchers().values()) {
-      long sent = watcher.state().next() - 1;
-      long through =
-          watcher.state() instanceof WatcherState.Synced ? Math.max(sent, currentRevision) : sent;
-      if (through >= watcher.spec().startRevision()) {
-        stream.send(new WatchOutlet.Notice.Progress(watcher.id(), through));
+      switch (lastStep(watcher, rule, currentRevision, compactedRevision)) {
+        case NOTIFY -> notified.add(watcher);
+        case NONE -> {}
+        case STAY -> {
+          return false;
+        }
       }
     }
+    notified.forEach(watcher -> notifyWatcher(watcher, sentThrough(watcher, currentRevision)));
+    return true;
+  }
+
+  /// What a watcher needs before its stream ends.
+  private enum LastStep {
+    NONE,
+    NOTIFY,
+    /// The stream must not end.
+    STAY
+  }
+
+  private static LastStep lastStep(
+      Watcher watcher, ResumeRule rule, long currentRevision, long compactedRevision) {
+    long sentRevision = sentThrough(watcher, currentRevision);
+    if (rule == ResumeRule.AFTER_ANY_RESPONSE) {
+      // A watcher that starts in the future would be told a revision that the store has not
+      // reached.
+      return watcher.spec().progressNotify()
+              && sentRevision <= currentRevision
+              && sentRevision + 1 >= compactedRevision
+          ? LastStep.NOTIFY
+          : LastStep.STAY;
+    }
+    if (rule == ResumeRule.NOT_BEFORE_CREATION
+        && !(watcher.state() instanceof WatcherState.Synced)) {
+      return LastStep.STAY;
+    }
+    // A notification below the start revision could make the client resume before that revision.
+    if ((watcher.spec().progressNotify() || watcher.stream().hasRequestedProgress())
+        && sentRevision >= watcher.spec().startRevision()
+        && watcher.resumePoint().isImprovedByProgress(sentRevision, rule, compactedRevision)) {
+      return LastStep.NOTIFY;
+    }
+    return watcher.resumePoint().isSafe(rule, compactedRevision) ? LastStep.NONE : LastStep.STAY;
+  }
+
+  /// The revision up to which the watcher has been sent all its events.
+  private static long sentThrough(Watcher watcher, long currentRevision) {
+    long sent = watcher.state().next() - 1;
+    return watcher.state() instanceof WatcherState.Synced ? Math.max(sent, currentRevision) : sent;
+  }
+
+  private static void notifyWatcher(Watcher watcher, long revision) {
+    watcher.stream().send(new WatchOutlet.Notice.Progress(watcher.id(), revision));
+    watcher.resumePoint().onProgressSent(revision);
   }
 
   private void schedule(OpenStream stream) {

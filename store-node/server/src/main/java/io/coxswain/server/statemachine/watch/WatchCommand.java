@@ -26,5 +26,7 @@ sealed interface WatchCommand {
   record Progress() implements WatchCommand {}
 
   /// See [WatchStream#finish].
-  record Finish(boolean onlyIfSynced, CompletableFuture<Boolean> closed) implements WatchCommand {}
+  record Finish(
+      WatchStream.ResumeRule rule, long compactedElsewhere, CompletableFuture<Boolean> closed)
+      implements WatchCommand {}
 }

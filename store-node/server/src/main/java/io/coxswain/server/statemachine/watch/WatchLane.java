@@ -91,6 +91,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   private final LargeRevisions large;
   private final CatchUp catchUp;
   private final ProgressNotices progress;
+  private final NewestKeys newestKeys;
   private final Set<OpenStream> streams = new LinkedHashSet<>();
   private final AtomicBoolean woken = new AtomicBoolean();
   private final ConcurrentLinkedQueue<OpenStream> scheduledStreams = new ConcurrentLinkedQueue<>();
@@ -130,6 +131,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     this.large = new LargeRevisions(table, delivery, wholeBytesMax, settings.fragmentBytesMax());
     this.catchUp = new CatchUp(table, delivery, ring, reads, past, large, pacing);
     this.progress = new ProgressNotices(clock, settings.progressIntervalNanos());
+    this.newestKeys = new NewestKeys(ring, past);
   }
 
   @Override
@@ -323,9 +325,9 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
           createWatcher(stream, watchId, spec);
       case WatchCommand.Cancel(long watchId) -> cancelWatcher(stream, watchId, "");
       case WatchCommand.Progress _ -> progress.requestProgress(stream);
-      case WatchCommand.Finish(boolean onlyIfSynced, var closed) -> {
-        if (!onlyIfSynced || stream.isSynced()) {
-          ProgressNotices.sendFinalProgress(stream, deliveredRevision);
+      case WatchCommand.Finish(var rule, long compactedElsewhere, var closed) -> {
+        long compacted = Math.max(compactedElsewhere, reads.compactedRevision());
+        if (ProgressNotices.tryPrepareResume(stream, rule, deliveredRevision, compacted)) {
           stream.close();
           // Remove the watchers at once, so that no event follows the final notification.
           processStream(stream);
@@ -353,7 +355,12 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
         next > deliveredRevision
             ? new WatcherState.Synced(next)
             : new WatcherState.CatchingUp(next);
-    Watcher watcher = new Watcher(id, numbers.incrementAndGet(), stream, spec, state);
+    ResumePoint resumePoint =
+        spec.startRevision() > 0
+            ? ResumePoint.forStartRevision(spec.startRevision())
+            : ResumePoint.forCreationAt(
+                now, newestKeys.mayOverlap(now, KeyRange.of(spec.key(), spec.rangeEnd())));
+    Watcher watcher = new Watcher(id, numbers.incrementAndGet(), stream, spec, state, resumePoint);
     Optional<String> rejection =
         table.tryAdd(watcher, () -> cancelWatcher(stream, id, WireError.TOO_MANY_REQUESTS.text()));
     if (rejection.isPresent()) {

@@ -21,19 +21,35 @@ public interface WatchStream extends AutoCloseable {
   /// Asks for one progress notification for all watchers of the stream; sent only when all are synced.
   void requestProgress();
 
-  /// Sends each watcher a progress notification, from which its client can resume on another
-  /// member, and closes this stream. This is deferred until the outlet is ready and any fragmented
-  /// response is complete.
+  /// Closes this stream if its client can resume every watcher on another member, without a
+  /// compacted revision and without an event that is repeated or older than the watcher. Watchers
+  /// that have asked for progress may first get a notification, which advances their client. This
+  /// is deferred until the outlet is ready and any fragmented response is complete.
   ///
-  /// @param onlyIfSynced if true, the stream stays open unless all its watchers are synced
+  /// @param compactedElsewhere the highest revision that another member is known to have compacted
   /// @return whether the stream was closed
-  CompletableFuture<Boolean> finish(boolean onlyIfSynced);
+  CompletableFuture<Boolean> finish(ResumeRule rule, long compactedElsewhere);
 
   /// Signals that the outlet is ready again.
   void onReady();
 
   @Override
   void close();
+
+  /// How a client library chooses the revision at which it resumes a watcher. Unless noted, it
+  /// resumes after the last event if that was the last response.
+  enum ResumeRule {
+    /// After the revision of a progress notification, as etcd's Go client does from 3.5.8 on.
+    AFTER_PROGRESS,
+    /// At the revision of a progress notification, as older Go clients do.
+    AT_PROGRESS,
+    /// Like [#AT_PROGRESS], but not before the store's revision at the watcher's creation, as jetcd
+    /// does. A watcher that is still catching up would skip events.
+    NOT_BEFORE_CREATION,
+    /// After the revision in the header of the last response of any kind, as Node's etcd3 does. It
+    /// always asks for progress, so the last response can be a notification.
+    AFTER_ANY_RESPONSE
+  }
 
   /// The key range and options of a watcher.
   ///

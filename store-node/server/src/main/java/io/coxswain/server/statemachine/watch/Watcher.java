@@ -16,6 +16,7 @@ final class Watcher {
   private final OpenStream stream;
   private final WatchStream.WatchSpec spec;
   private final KeyRange keyRange;
+  private final ResumePoint resumePoint;
   private WatcherState state;
 
   /// The events collected in this step and not yet sent. Empty between steps.
@@ -33,7 +34,14 @@ final class Watcher {
   private boolean eventsSent;
 
   /// @param number identifies the watcher across all streams, and is never reused
-  Watcher(long id, long number, OpenStream stream, WatchStream.WatchSpec spec, WatcherState state) {
+  Watcher(
+      long id,
+      long number,
+      OpenStream stream,
+      WatchStream.WatchSpec spec,
+      WatcherState state,
+      ResumePoint resumePoint) {
+    this.resumePoint = resumePoint;
     this.id = id;
     this.number = number;
     this.stream = stream;
@@ -67,6 +75,10 @@ final class Watcher {
     return keyRange;
   }
 
+  ResumePoint resumePoint() {
+    return resumePoint;
+  }
+
   WatcherState state() {
     return state;
   }
@@ -89,8 +101,11 @@ final class Watcher {
   }
 
   /// Records that events were sent, which suppresses the next periodic progress notification.
-  void markEventsSent() {
+  void markEventsSent(List<Event> events) {
     eventsSent = true;
+    if (!events.isEmpty()) {
+      resumePoint.onEventSent(events.getLast().getKv().getModRevision());
+    }
   }
 
   /// Adds an event to the pending events, unless it is filtered out or was already sent.
@@ -134,7 +149,7 @@ final class Watcher {
   List<Event> drainPendingEvents() {
     List<Event> taken = pending;
     pending = new ArrayList<>();
-    eventsSent = true;
+    markEventsSent(taken);
     return taken;
   }
 

@@ -17,8 +17,11 @@ public final class FakeWatch implements WatchStream {
   public final AtomicInteger readies = new AtomicInteger();
   public final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-  /// Whether [#finish] never completes.
-  public volatile boolean stuck;
+  /// Whether [#finish] closes the stream.
+  public volatile boolean resumable = true;
+
+  /// The rule of each call of [#finish].
+  public final List<ResumeRule> finishes = new CopyOnWriteArrayList<>();
 
   FakeWatch(WatchOutlet outlet) {
     this.outlet = outlet;
@@ -43,9 +46,10 @@ public final class FakeWatch implements WatchStream {
   }
 
   @Override
-  public CompletableFuture<Boolean> finish(boolean onlyIfSynced) {
-    if (stuck) {
-      return new CompletableFuture<>();
+  public CompletableFuture<Boolean> finish(ResumeRule rule, long compactedElsewhere) {
+    finishes.add(rule);
+    if (!resumable) {
+      return CompletableFuture.completedFuture(false);
     }
     outlet.send(new WatchOutlet.Notice.Progress(0, 1));
     return CompletableFuture.completedFuture(true);

@@ -27,9 +27,11 @@ import io.coxswain.api.telemetry.Health.Sickness;
 import io.coxswain.harness.Poller;
 import io.coxswain.server.base.fault.RequestFailed;
 import io.coxswain.server.frontend.api.FakeMember;
+import io.coxswain.server.frontend.api.FakeWatch;
 import io.coxswain.server.frontend.api.redirect.Redirects;
 import io.coxswain.server.limits.memory.MemoryPlan;
 import io.coxswain.server.statemachine.contract.Proposals;
+import io.coxswain.server.statemachine.watch.WatchStream.ResumeRule;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -93,7 +95,7 @@ class SickMemberIT {
   }
 
   private void isolate() {
-    member.health = Health.newBuilder().setSickness(Sickness.ISOLATED).build();
+    member.health = Health.newBuilder().setSickness(Sickness.ISOLATED).setStalled(true).build();
   }
 
   private static void await(Poller.Condition condition) throws InterruptedException {
@@ -167,19 +169,24 @@ class SickMemberIT {
   }
 
   @Test
-  void aWatchEndsAfterItsProgressNotificationOrWithoutIfTheLaneIsStuck() throws Exception {
+  void aWatchEndsOnlyWhenItsClientCanResume() throws Exception {
     var watch = watch(go);
     assertThat(watch.read()).matches(WatchResponse::getCreated);
-    var stuck = watch(go);
-    assertThat(stuck.read()).matches(WatchResponse::getCreated);
-    member.watches.getLast().stuck = true;
+    var held = watch(go);
+    assertThat(held.read()).matches(WatchResponse::getCreated);
+    FakeWatch watchers = member.watches.getLast();
+    watchers.resumable = false;
 
     isolate();
 
     assertThat(watch.read()).matches(progress -> !progress.getCreated() && !progress.getCanceled());
     assertThatThrownBy(watch::read).hasMessage(NOT_SENT);
-    assertThatThrownBy(stuck::read).hasMessage(NOT_SENT);
-    member.watches.getLast().closed.get();
+    await(() -> watchers.finishes.size() > 1);
+    assertThat(watchers.finishes).containsOnly(ResumeRule.AFTER_PROGRESS);
+    assertThat(watchers.closed).isNotDone();
+
+    watchers.resumable = true;
+    watchers.closed.get();
   }
 
   @Test
@@ -206,6 +213,28 @@ class SickMemberIT {
 
     assertThat(member.proposed).hasSize(1);
     assertThat(server.get("/metrics").body()).contains("client=\"java\"} 1");
+  }
+
+  @Test
+  void aStreamedReadIsRefusedSoThatGrpcRetriesIt() throws Exception {
+    isolate();
+    assertThat(KVGrpc.newBlockingStub(go).rangeStream(GET)).toIterable().isNotEmpty();
+
+    assertThat(server.get("/metrics").body()).contains("client=\"go\"} 1");
+  }
+
+  @Test
+  void aWriteThatWaitsForRaftIsDroppedWhenItsClientGivesUp() throws Exception {
+    member.raftAccepts = new CompletableFuture<>();
+    var put = KVGrpc.newFutureStub(go).put(PUT);
+    await(() -> member.raftAccepts.getNumberOfDependents() == 1);
+    put.cancel(true);
+    var next = KVGrpc.newFutureStub(go).put(PUT);
+    await(() -> member.raftAccepts.getNumberOfDependents() == 2);
+
+    member.raftAccepts.complete(null);
+    next.get();
+    assertThat(member.proposed).hasSize(1);
   }
 
   @Test
@@ -264,7 +293,8 @@ class SickMemberIT {
     assertThat(server.get("/health").statusCode()).isEqualTo(503);
     assertThat(server.get("/health?serializable=true").statusCode()).isEqualTo(200);
     assertThat(server.get("/livez").statusCode()).isEqualTo(200);
-    await(() -> grpcHealth() == ServingStatus.NOT_SERVING);
+    await(() -> grpcHealth("") == ServingStatus.NOT_SERVING);
+    assertThat(grpcHealth("liveness")).isEqualTo(ServingStatus.SERVING);
 
     member.readable = CompletableFuture.completedFuture(null);
     member.health = Health.newBuilder().setRecovering(true).build();
@@ -273,12 +303,12 @@ class SickMemberIT {
 
     member.health = Health.getDefaultInstance();
     assertThat(server.get("/readyz").statusCode()).isEqualTo(200);
-    await(() -> grpcHealth() == ServingStatus.SERVING);
+    await(() -> grpcHealth("") == ServingStatus.SERVING);
   }
 
-  private ServingStatus grpcHealth() {
+  private ServingStatus grpcHealth(String service) {
     return HealthGrpc.newBlockingStub(go)
-        .check(HealthCheckRequest.getDefaultInstance())
+        .check(HealthCheckRequest.newBuilder().setService(service).build())
         .getStatus();
   }
 
@@ -289,7 +319,7 @@ class SickMemberIT {
   }
 
   @Test
-  void aDrainClosesEveryKindOfConnectionAndLetsAProposedWriteFinish() throws Exception {
+  void aDrainClosesEveryKindOfConnectionAndLetsWatchesAndProposedWritesContinue() throws Exception {
     ManagedChannel other = connect(server, "grpc-go/1");
     var watch = watch(other);
     assertThat(watch.read()).matches(WatchResponse::getCreated);
@@ -308,8 +338,12 @@ class SickMemberIT {
           .endsWith("ok\n");
     }
 
-    assertThatThrownBy(watch::read).hasMessageStartingWith("UNAVAILABLE: this member is sick");
     await(() -> other.getState(false) == ConnectivityState.IDLE);
+    watch.write(
+        WatchRequest.newBuilder()
+            .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY))
+            .build());
+    assertThat(watch.read()).as("a watch of an unknown client").matches(WatchResponse::getCreated);
     committed.complete(null);
     assertThat(put.get().hasHeader()).isTrue();
   }

@@ -47,7 +47,7 @@ class LargeRevisionsTest {
     client.takeOnly(5);
     stream.create(1, range("k", "l", 3));
     world.settle();
-    var finished = stream.finish(false);
+    var finished = stream.finish(WatchStream.ResumeRule.AFTER_PROGRESS, 0);
     world.settle();
     assertThat(finished).isNotDone();
 
@@ -57,8 +57,8 @@ class LargeRevisionsTest {
 
     assertThat(finished).isCompletedWithValue(true);
     assertThat(responsesAtTheLargeRevision()).hasSize(KEYS.size());
-    assertThat(client.heard().getLast()).isInstanceOf(Notice.Progress.class);
-    assertThat(client.eventsOf(1).getLast()).startsWith(client.heard().getLast().revision() + " ");
+    assertThat(client.heard().getLast())
+        .isInstanceOfSatisfying(Notice.Events.class, last -> assertThat(last.fragment()).isFalse());
   }
 
   @Test

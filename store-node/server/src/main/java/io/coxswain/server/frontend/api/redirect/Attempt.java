@@ -7,53 +7,64 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Identifies one attempt at a request. Equal attempts are probably retries of the same request.
+/// One attempt at a request.
 ///
-/// @param source the connection, or the client's host if the client retries on a new connection
+/// @param kind the call's kind, refined by its request
 /// @param requestHash the hash of the request, or 0 if a retry may carry a different request
-/// @param deadlineSlot a Go client's deadline in units of 500 ms, or 0. A retry keeps its deadline,
-///     whereas an application that repeats a request sets a new one.
-record Attempt(
-    ClientKind client,
-    CallKind kind,
-    boolean requiresLeader,
-    String source,
-    int requestHash,
-    long deadlineSlot) {
-  private static final long SLOT_NANOS = Duration.ofMillis(500).toNanos();
+record Attempt(Call call, CallKind kind, int requestHash) {
 
   /// The properties of a call that are known from its headers.
+  ///
+  /// @param timeoutNanos the time that remained until the deadline when the call arrived, or 0
   record Call(
       ClientKind client,
       CallKind kind,
       boolean requiresLeader,
       CallOrigin origin,
-      @Nullable Deadline deadline) {
-    Attempt toAttempt(@Nullable Object request, long nowNanos) {
-      String address = origin.address();
-      String source =
-          client == ClientKind.PATRONI
-              ? address.substring(0, address.lastIndexOf(':') + 1)
-              : origin.connection().toString();
+      long arrivalNanos,
+      long timeoutNanos) {
+    /// Longer timeouts count as none, because gRPC rounds them too coarsely to recognize a retry.
+    private static final long TIMEOUT_NANOS_MAX = Duration.ofDays(1).toNanos();
+
+    static long timeoutNanosOf(@Nullable Deadline deadline) {
+      long nanos = deadline == null ? 0 : Math.max(1, deadline.timeRemaining(TimeUnit.NANOSECONDS));
+      return nanos > TIMEOUT_NANOS_MAX ? 0 : nanos;
+    }
+
+    Attempt toAttempt(@Nullable Object request) {
       // Do not hash a keep-alive request, because a reopened stream may start with a different
       // lease.
       int hash = kind == CallKind.KEEP_ALIVE ? 0 : Objects.hashCode(request);
-      long slot =
-          client == ClientKind.GO && deadline != null
-              ? (nowNanos + deadline.timeRemaining(TimeUnit.NANOSECONDS)) / SLOT_NANOS
-              : 0;
-      return new Attempt(client, kind.refineByRequest(request), requiresLeader, source, hash, slot);
+      return new Attempt(this, kind.refineByRequest(request), hash);
+    }
+
+    /// Identifies the connection, or the client's host if the client retries on a new connection.
+    String source() {
+      String address = origin.address();
+      return client == ClientKind.PATRONI
+          ? address.substring(0, address.lastIndexOf(':') + 1)
+          : origin.connection().toString();
+    }
+
+    /// Whether the client retries this call only once, so that a second rejection fails it. The Go
+    /// client does not retry a streamed read, but gRPC retries a refused stream.
+    boolean isRetriedOnce() {
+      return client != ClientKind.GO || kind == CallKind.STREAMED_READ;
+    }
+
+    boolean hasDeadline() {
+      return timeoutNanos != 0;
+    }
+
+    long deadlineNanos() {
+      return arrivalNanos + timeoutNanos;
     }
   }
 
-  boolean hasDeadline() {
-    return deadlineSlot != 0;
-  }
-
-  /// Returns the key of a login on this attempt's connection, whatever its credentials. The Go
-  /// client logs in before it reopens a rejected stream, and this key links the login to that
-  /// stream.
-  Attempt toLoginKey() {
-    return new Attempt(client, CallKind.LOGIN, requiresLeader, source, 0, 0);
+  boolean hasSameRequestAs(Attempt other) {
+    return kind == other.kind
+        && requestHash == other.requestHash
+        && call.requiresLeader == other.call.requiresLeader
+        && call.hasDeadline() == other.call.hasDeadline();
   }
 }

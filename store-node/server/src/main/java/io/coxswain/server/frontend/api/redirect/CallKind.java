@@ -19,6 +19,8 @@ enum CallKind {
   /// this member starts.
   LOCAL_READ,
   READ,
+  /// A read whose response is a stream.
+  STREAMED_READ,
   LOGIN,
   /// A write that can be rejected safely until Raft accepts it. Its
   /// [io.coxswain.server.statemachine.contract.WriteClaim] records whether Raft has done so.
@@ -41,7 +43,6 @@ enum CallKind {
           "etcdserverpb.Lease/LeaseRevoke" ->
           WRITE;
       case "etcdserverpb.KV/Range",
-          "etcdserverpb.KV/RangeStream",
           "etcdserverpb.Cluster/MemberList",
           "etcdserverpb.Auth/AuthStatus",
           "etcdserverpb.Auth/UserGet",
@@ -50,6 +51,7 @@ enum CallKind {
           "etcdserverpb.Auth/RoleList",
           "v3electionpb.Election/Leader" ->
           READ;
+      case "etcdserverpb.KV/RangeStream" -> STREAMED_READ;
       case "etcdserverpb.Auth/Authenticate" -> LOGIN;
       case "etcdserverpb.Lease/LeaseLeases" -> LOCAL_READ;
       case "etcdserverpb.Lease/LeaseTimeToLive" -> TIME_TO_LIVE;
@@ -83,6 +85,7 @@ enum CallKind {
     };
   }
 
+  /// Whether the client keeps the call open, and reopens it when it ends.
   boolean isStream() {
     return this == WATCH || this == KEEP_ALIVE;
   }

@@ -19,6 +19,15 @@ final class DrainSchedule {
   private static final long INTERVAL_NANOS_MAX = Duration.ofMinutes(1).toNanos();
   private static final long CONFIRMATION_NANOS = Duration.ofSeconds(30).toNanos();
 
+  /// Whether the connections are being closed, and what is known about the clients' way back.
+  enum Drain {
+    NONE,
+    /// The clients may reconnect to this member, for example because it is their only endpoint.
+    UNKNOWN_ROUTE,
+    /// The operator has confirmed the drain, so a Service leads to a ready member.
+    BEHIND_SERVICE
+  }
+
   private boolean sick;
   private long nextNanos;
   private long intervalNanos;
@@ -32,15 +41,15 @@ final class DrainSchedule {
   }
 
   /// Returns whether to close the connections now. Call it several times a second.
-  synchronized boolean tryStartDrain(Health health, long nowNanos) {
+  synchronized Drain tryStartDrain(Health health, long nowNanos) {
     updateSickness(health, nowNanos);
-    boolean leaderWorks = health.getLeaderWorks() || confirmedUntilNanos - nowNanos > 0;
-    if (!sick || !leaderWorks || nextNanos - nowNanos > 0) {
-      return false;
+    boolean confirmed = confirmedUntilNanos - nowNanos > 0;
+    if (!sick || !(confirmed || health.getLeaderWorks()) || nextNanos - nowNanos > 0) {
+      return Drain.NONE;
     }
     nextNanos = nowNanos + intervalNanos;
     intervalNanos = Math.min(2 * intervalNanos, INTERVAL_NANOS_MAX);
-    return true;
+    return confirmed ? Drain.BEHIND_SERVICE : Drain.UNKNOWN_ROUTE;
   }
 
   private void updateSickness(Health health, long nowNanos) {

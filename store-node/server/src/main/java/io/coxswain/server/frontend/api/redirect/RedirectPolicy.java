@@ -1,217 +1,332 @@
 package io.coxswain.server.frontend.api.redirect;
 
 import com.google.common.collect.Comparators;
+import io.coxswain.api.telemetry.Health;
 import io.coxswain.api.telemetry.Health.Sickness;
+import io.coxswain.server.frontend.api.redirect.DrainSchedule.Drain;
 import io.coxswain.server.statemachine.contract.MemberFacts;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 
-/// Decides which calls a sick member rejects, so that their clients retry on another member. A
-/// client that keeps retrying here evidently has no healthy endpoint, and is served as far as
-/// possible. Thread-safe.
+/// Decides which calls a sick member rejects, so that their clients retry on another member.
+/// Thread-safe.
+///
+/// A rejection is an offer, because the member cannot know whether the client has another endpoint.
+///
+/// - A **slow** member can still answer. It serves a connection that declines the [Offer].
+/// - A **stalled** member cannot. It keeps rejecting, at a pace at which the client's attempts last
+///   longer than the call would have waited on etcd.
+/// - Both serve the retry of a call that is retried only once.
 final class RedirectPolicy {
-  /// The delay before a Go client's call is rejected. It spreads the client's 100 attempts over
-  /// more than a request timeout, and keeps `KeepAliveOnce` from retrying in a tight loop.
-  static final Duration DELAY = Duration.ofMillis(70);
+  /// The delay before a call is rejected. It shortens the timeout of the retry enough to tell it
+  /// from a new call.
+  static final Duration DELAY = Duration.ofMillis(20);
 
-  /// The longest delay before a retried read is rejected. The delay grows with the retries, so that
-  /// the client's attempts outlast a quorum loss of several minutes.
-  private static final Duration READ_DELAY_MAX = Duration.ofSeconds(2);
+  /// Replaces [#DELAY] where a stalled member rejects every attempt. It spreads the Go client's 100
+  /// attempts over more than a request timeout, and keeps streams from reopening in a tight loop.
+  static final Duration STALLED_DELAY = Duration.ofMillis(70);
 
-  /// A client that has retried a call for this long is assumed to have no healthy endpoint.
+  /// A stalled member starts a read that keeps returning, and rejects it after a quarter of its
+  /// age, but at most after this time. The client's attempts then last for minutes.
+  private static final Duration READ_PATIENCE_MAX = Duration.ofSeconds(2);
+
+  /// A client that has retried a call on a stalled member for this long is assumed to have no
+  /// healthy endpoint.
   private static final Duration REDIRECT_TIMEOUT = Duration.ofSeconds(3);
 
   /// Replaces [#REDIRECT_TIMEOUT] for Go clients while the cluster has a working leader. The longer
   /// timeout lets a client that connects through a Kubernetes Service get a new connection.
   private static final Duration REDIRECT_TIMEOUT_WITH_LEADER = Duration.ofSeconds(10);
 
-  /// The number of other sick members that a Go client may try before it retries on this member.
-  /// Each of them delays the retry, so a rejection is remembered for that many delays.
-  private static final int OTHER_MEMBERS = 5;
-
-  private static final Duration GO_RETRY = Duration.ofSeconds(1);
-  private static final Duration STREAM_RETRY = Duration.ofSeconds(3);
   private static final Duration LOGIN_AFTER_WATCH = Duration.ofSeconds(30);
 
-  /// How long a stream is served after its client has retried on this member. After that the stream
-  /// is closed, because other members may have recovered.
-  private static final Duration READMITTED_WATCH = Duration.ofSeconds(5);
+  /// How long a stalled member serves a stream whose client has kept returning. After that the
+  /// stream is closed, because other members may have recovered.
+  private static final Duration STREAM_PATIENCE = Duration.ofSeconds(5);
 
   /// How long a running call that may still succeed can wait before it is redirected.
   private static final Duration GRACE = Duration.ofSeconds(1);
 
+  /// A slow member serves a call that has returned this often, at whatever pace.
+  private static final int RETURNS_MAX = 20;
+
+  /// The least recently used connection beyond this number is forgotten.
+  private static final int CONNECTIONS_MAX = 4096;
+
+  /// The number of rejected attempts that the connections share, which bounds their memory.
+  private static final int ATTEMPTS_MAX = 16_384;
+
+  /// Bounds the search for a retry.
+  private static final int ATTEMPTS_PER_CONNECTION_MAX = 512;
+
   private final MemberFacts facts;
   private final RecoveryWindow recovery;
-  private final RejectedAttempts retries = new RejectedAttempts();
-  private final ExpectedRetries singleRetries = new ExpectedRetries();
+  private final SequencedMap<String, Connection> connections = new LinkedHashMap<>();
+
+  private final class Connection {
+    final Offer offer;
+    final RejectedAttempts rejected;
+
+    /// Until when a login is taken to precede the reopening of a watch that requires a leader.
+    long reopensWatchUntilNanos;
+
+    Connection(long nowNanos) {
+      offer = new Offer(nowNanos);
+      rejected = new RejectedAttempts(offer, RedirectPolicy.this::attemptsPerConnection);
+      reopensWatchUntilNanos = nowNanos;
+    }
+  }
 
   /// The decision about a new call.
-  sealed interface Verdict {
-    /// Serve the call.
-    ///
-    /// @param readmitted whether the call is the retry of one that this member rejected
-    record Serve(boolean readmitted) implements Verdict {}
-
-    /// Reject the call if the member is still sick after the delay.
-    record Reject(Duration delay) implements Verdict {}
-
-    record NoLeader() implements Verdict {}
+  enum Verdict {
+    SERVE,
+    /// Serve the call, because its client may have nowhere else to go.
+    READMIT,
+    /// Reject the call if the member is still sick after [#DELAY].
+    REJECT,
+    /// Reject the call if the member is still sick after [#STALLED_DELAY].
+    REJECT_SLOWLY,
+    NO_LEADER
   }
+
+  record Decision(Verdict verdict, Series series) {}
 
   RedirectPolicy(MemberFacts facts, long nowNanos) {
     this.facts = facts;
     this.recovery = new RecoveryWindow(facts, nowNanos);
   }
 
-  void tick(long nowNanos) {
+  /// Call it several times a second.
+  synchronized void tick(long nowNanos) {
     recovery.updateFromHealth(nowNanos);
+    if (isSick()) {
+      connections.values().forEach(connection -> connection.rejected.forgetOld(nowNanos));
+    } else {
+      connections.clear();
+    }
   }
 
   boolean isSick() {
     return facts.health().getSickness() != Sickness.NONE;
   }
 
+  /// Whether another member may have used up the only retry of a call that arrives now.
+  boolean mayBeLastAttempt(Attempt.Call call) {
+    Health health = facts.health();
+    // Of several stalled members, one may still refuse calls: the one with the lowest ID.
+    return health.getSickIdsCount() > 0
+        && call.isRetriedOnce()
+        && call.client() != ClientKind.PATRONI
+        && !call.kind().isStream()
+        && (!health.getStalled()
+            || health.getSickIdsList().stream().anyMatch(id -> id < facts.memberId()));
+  }
+
   /// Whether a rejection can lead this client to a member that serves the call.
-  boolean canRedirect(ClientKind client, CallKind kind, boolean requiresLeader, long nowNanos) {
+  boolean canRedirect(Attempt.Call call, CallKind kind, long nowNanos) {
     boolean quorumDown = facts.health().getQuorumRefuses();
     // If a quorum of members refuses connections, the cluster probably has no leader, so let a call
     // that requires one fail with "no leader". Still redirect watches and logins. That error ends a
     // Go client's watch permanently, and the refusals may come only from a firewall.
-    if (quorumDown && requiresLeader && kind != CallKind.LOGIN && kind != CallKind.WATCH) {
+    if (quorumDown && call.requiresLeader() && kind != CallKind.LOGIN && kind != CallKind.WATCH) {
       return false;
     }
-    return switch (client) {
-      case GO -> true;
-      // A Java client retries only once, so a needless rejection can fail the application's
-      // request. Do not reject while this member is expected to recover soon.
-      case JAVA -> !recovery.isOpen(nowNanos);
+    return switch (call.client()) {
+      // A needless rejection can fail a call that is retried only once. Do not reject it while this
+      // member is expected to recover soon.
+      case GO, JAVA -> !call.isRetriedOnce() || !recovery.isOpen(nowNanos);
       // Patroni reopens a rejected watch on the same member. Its watch moves only after another
       // request has switched endpoints.
       case PATRONI -> kind != CallKind.WATCH;
-      case OTHER -> false;
+      case NODE, OTHER -> false;
     };
   }
 
-  Verdict decideNewCall(Attempt attempt, long nowNanos) {
-    if (!isSick()
-        || attempt.kind() == CallKind.LOCAL_READ
-        || !canRedirect(attempt.client(), attempt.kind(), attempt.requiresLeader(), nowNanos)) {
-      return new Verdict.Serve(false);
-    }
-    if (attempt.client() != ClientKind.GO
-        && singleRetries.tryConsumeExpectedRetry(attempt, nowNanos)) {
-      return new Verdict.Serve(true);
-    }
+  synchronized Decision decideNewCall(Attempt attempt, long nowNanos) {
+    Attempt.Call call = attempt.call();
+    CallKind kind = attempt.kind();
     // Serve calls that can be forwarded to the leader, such as lease renewals. Reject them for
     // Patroni anyway, because a rejected renewal is the only one of its regular requests that makes
     // it switch endpoints.
-    if (canForwardToLeader(attempt.kind()) && attempt.client() != ClientKind.PATRONI) {
-      return new Verdict.Serve(false);
+    if (!isSick()
+        || kind == CallKind.LOCAL_READ
+        || !canRedirect(call, kind, nowNanos)
+        || (canForwardToLeader(call, kind) && call.client() != ClientKind.PATRONI)) {
+      return new Decision(Verdict.SERVE, Series.startingWith(call, nowNanos));
     }
-    if (attempt.client() == ClientKind.GO) {
-      return decideNewGoClientCall(attempt, nowNanos);
+    Connection connection = connectionOf(call, nowNanos);
+    Series series =
+        connection.rejected.match(
+            attempt, facts.health().getSickness() == Sickness.STARVED, nowNanos);
+    Verdict verdict;
+    if (call.isRetriedOnce()
+        && (series.isRetry() || mayBeLastAttempt(call) || !connection.rejected.hasRoom(nowNanos))) {
+      verdict = Verdict.READMIT;
+    } else if (facts.health().getStalled()) {
+      verdict = decideWhileStalled(attempt, series, connection, nowNanos);
+    } else {
+      verdict = decideWhileSlow(attempt, series, connection.offer, nowNanos);
     }
-    if (attempt.kind() == CallKind.WATCH) {
-      // jetcd reopens a watch even after gRPC's single retry was refused, so track how long it has
-      // been trying.
-      retries.recordRejection(attempt, STREAM_RETRY, nowNanos);
-      if (retries
-              .timeSinceFirstRejection(attempt, nowNanos)
-              .orElse(Duration.ZERO)
-              .compareTo(REDIRECT_TIMEOUT)
-          >= 0) {
-        return new Verdict.Serve(true);
-      }
-    }
-    return new Verdict.Reject(Duration.ZERO);
+    return new Decision(verdict, series);
   }
 
-  private Verdict decideNewGoClientCall(Attempt attempt, long nowNanos) {
-    CallKind kind = attempt.kind();
-    boolean leaderWorks = facts.health().getLeaderWorks();
-    Duration age = retries.timeSinceFirstRejection(attempt, nowNanos).orElse(Duration.ZERO);
-    boolean redirectTimedOut =
-        age.compareTo(leaderWorks ? REDIRECT_TIMEOUT_WITH_LEADER : REDIRECT_TIMEOUT) >= 0;
-    // Lengthen the delay only if the request has a deadline or the quorum is down. Without a
-    // deadline, a client that polls with equal requests cannot be told from one that retries a
-    // single request.
-    boolean mayBackOff = attempt.hasDeadline() || facts.health().getQuorumRefuses();
-    Duration delay =
-        redirectTimedOut && mayBackOff && kind == CallKind.READ && !leaderWorks
-            ? Comparators.min(age.dividedBy(8), READ_DELAY_MAX)
-            : DELAY;
-    Duration retry = kind == CallKind.KEEP_ALIVE ? STREAM_RETRY : GO_RETRY;
-    retries.recordRejection(attempt, retry.plus(delay.multipliedBy(OTHER_MEMBERS)), nowNanos);
+  private static Verdict decideWhileSlow(
+      Attempt attempt, Series series, Offer offer, long nowNanos) {
+    if (offer.isDeclined(nowNanos) || hasReturnedEnough(attempt, series, offer, nowNanos)) {
+      return Verdict.READMIT;
+    }
+    return attempt.kind().isStream() ? Verdict.REJECT_SLOWLY : Verdict.REJECT;
+  }
 
-    boolean noLeader = redirectTimedOut && attempt.requiresLeader() && facts.leaderId() == 0;
-    if (kind == CallKind.LOGIN) {
-      // If a watch on this connection was rejected, fail the login with "no leader". The watch
-      // itself can never get that error, because a Go client reopens a watch only after a
-      // successful login.
-      return noLeader && retries.timeSinceFirstRejection(attempt.toLoginKey(), nowNanos).isPresent()
-          ? new Verdict.NoLeader()
-          : new Verdict.Reject(delay);
+  /// Whether a single call is served although its connection has not declined the offer. Its other
+  /// endpoints may be sick too, or its deadline may be too short for the offer.
+  private static boolean hasReturnedEnough(
+      Attempt attempt, Series series, Offer offer, long nowNanos) {
+    if (attempt.kind().isStream()) {
+      return series.age(nowNanos).compareTo(GRACE) >= 0;
     }
-    if (noLeader && kind == CallKind.WRITE) {
-      // The client does not retry after "no leader", so the next equal write is a new request.
-      retries.forget(attempt);
+    long usedNanos = series.firstTimeoutNanos() - attempt.call().timeoutNanos();
+    return usedNanos > series.firstTimeoutNanos() / (offer.hasOtherEndpoint(nowNanos) ? 2 : 4)
+        || series.steadyAge(nowNanos).compareTo(Offer.DURATION.multipliedBy(2)) >= 0
+        || series.returns() >= RETURNS_MAX;
+  }
+
+  private Verdict decideWhileStalled(
+      Attempt attempt, Series series, Connection connection, long nowNanos) {
+    Attempt.Call call = attempt.call();
+    CallKind kind = attempt.kind();
+    boolean waitsForService = call.client() == ClientKind.GO && facts.health().getLeaderWorks();
+    Duration timeout = waitsForService ? REDIRECT_TIMEOUT_WITH_LEADER : REDIRECT_TIMEOUT;
+    boolean timedOut = series.age(nowNanos).compareTo(timeout) >= 0;
+    if (timedOut && kind == CallKind.WATCH) {
+      return Verdict.READMIT;
     }
-    return noLeader || (redirectTimedOut && kind == CallKind.WATCH)
-        ? new Verdict.Serve(true)
-        : new Verdict.Reject(delay);
+    if (call.isRetriedOnce()) {
+      return Verdict.REJECT;
+    }
+    if (call.requiresLeader() && facts.leaderId() == 0) {
+      return timedOut
+          ? reportNoLeader(attempt, series, connection, nowNanos)
+          : Verdict.REJECT_SLOWLY;
+    }
+    if (kind == CallKind.READ || kind == CallKind.LOGIN || kind == CallKind.TIME_TO_LIVE) {
+      return series.steadyAge(nowNanos).compareTo(Offer.DURATION) >= 0
+          ? Verdict.READMIT
+          : Verdict.REJECT;
+    }
+    return Verdict.REJECT_SLOWLY;
+  }
+
+  /// Lets a call of the Go client fail with "no leader".
+  private static Verdict reportNoLeader(
+      Attempt attempt, Series series, Connection connection, long nowNanos) {
+    // Fail a login only if a watch on this connection was rejected. The watch itself can never get
+    // that error, because the client reopens a watch only after a successful login.
+    if (attempt.kind() == CallKind.LOGIN && connection.reopensWatchUntilNanos - nowNanos <= 0) {
+      return Verdict.REJECT_SLOWLY;
+    }
+    // The client retries everything but a write after that error, and must not wait again.
+    if (attempt.kind() != CallKind.WRITE) {
+      connection.rejected.add(attempt, series, nowNanos);
+    }
+    return attempt.kind() == CallKind.LOGIN ? Verdict.NO_LEADER : Verdict.READMIT;
   }
 
   /// Whether to abort a running call. The caller checks that aborting it is safe.
   ///
+  /// @param admission the decision with which the call was started
   /// @param waited how long the call has waited while the member was sick
-  /// @param draining whether the call's connection is being closed
-  boolean shouldAbortCall(
+  synchronized boolean shouldAbortCall(
       Attempt.Call call,
       CallKind kind,
-      boolean isRetry,
+      Decision admission,
       Duration waited,
-      boolean draining,
+      Drain drain,
       long nowNanos) {
     boolean graceOver = waited.compareTo(GRACE) >= 0;
-    if (canForwardToLeader(kind) && !graceOver) {
+    if (canForwardToLeader(call, kind) && !graceOver) {
       return false;
     }
-    if (draining) {
+    if (isEndedByDrain(call.client(), kind, drain)) {
       return true;
     }
-    if (!canRedirect(call.client(), kind, call.requiresLeader(), nowNanos)) {
+    if (!canRedirect(call, kind, nowNanos)) {
       return false;
     }
-    if (isRetry) {
-      return kind.isStream() && waited.compareTo(READMITTED_WATCH) >= 0;
+    boolean stalled = facts.health().getStalled();
+    if (admission.verdict() == Verdict.READMIT) {
+      return stalled && hasRunOutOfPatience(call, kind, admission.series(), waited);
+    }
+    Connection connection = connectionOf(call, nowNanos);
+    if ((!stalled && connection.offer.isDeclined(nowNanos))
+        || (call.isRetriedOnce() && !connection.rejected.hasRoom(nowNanos))) {
+      return false;
     }
     return graceOver || call.client() != ClientKind.JAVA || kind != CallKind.WATCH;
   }
 
+  private boolean isEndedByDrain(ClientKind client, CallKind kind, Drain drain) {
+    boolean stalled = facts.health().getStalled();
+    if (kind != CallKind.WATCH) {
+      // This can fail a call that would have succeeded, so the client must have somewhere to go.
+      return drain == Drain.BEHIND_SERVICE && stalled;
+    }
+    return drain != Drain.NONE
+        && switch (client) {
+          case GO, JAVA -> true;
+          // Patroni reads all its keys again before it watches, and etcd3 counts the error.
+          case PATRONI, NODE -> stalled;
+          case OTHER -> false;
+        };
+  }
+
+  private static boolean hasRunOutOfPatience(
+      Attempt.Call call, CallKind kind, Series series, Duration waited) {
+    if (kind.isStream()) {
+      return waited.compareTo(STREAM_PATIENCE) >= 0;
+    }
+    Duration patience =
+        Comparators.min(series.steadyAge(call.arrivalNanos()).dividedBy(4), READ_PATIENCE_MAX);
+    return !call.isRetriedOnce() && waited.compareTo(patience) >= 0;
+  }
+
   /// Records that a call was rejected or aborted, so that its retry can be recognized.
-  ///
-  /// @param retriedAtOnce whether the client's transport retries the call immediately
-  void onRejected(Attempt attempt, boolean retriedAtOnce, long nowNanos) {
-    if (attempt.client() == ClientKind.GO) {
-      if (attempt.kind() == CallKind.WATCH && attempt.requiresLeader()) {
-        retries.recordRejection(attempt.toLoginKey(), LOGIN_AFTER_WATCH, nowNanos);
-      }
-    } else if (retriedAtOnce) {
-      singleRetries.onRejected(attempt, nowNanos);
+  synchronized void onRejected(Attempt attempt, Series series, long nowNanos) {
+    Connection connection = connectionOf(attempt.call(), nowNanos);
+    connection.rejected.add(attempt, series, nowNanos);
+    if (attempt.kind() == CallKind.WATCH && attempt.call().requiresLeader()) {
+      connection.reopensWatchUntilNanos = nowNanos + LOGIN_AFTER_WATCH.toNanos();
     }
   }
 
-  void onRecovered() {
-    retries.clear();
-    singleRetries.clear();
+  private int attemptsPerConnection() {
+    return Math.min(ATTEMPTS_PER_CONNECTION_MAX, ATTEMPTS_MAX / Math.max(1, connections.size()));
   }
 
-  /// Whether this member can forward the call to the leader. A member with a hung disk can still
-  /// renew leases that way, which a client with only one endpoint depends on.
-  private boolean canForwardToLeader(CallKind kind) {
-    Sickness sickness = facts.health().getSickness();
+  private Connection connectionOf(Attempt.Call call, long nowNanos) {
+    String source = call.source();
+    Connection known = connections.get(source);
+    Connection connection = known != null ? known : new Connection(nowNanos);
+    connections.putLast(source, connection);
+    if (connections.size() > CONNECTIONS_MAX) {
+      connections.pollFirstEntry();
+    }
+    return connection;
+  }
+
+  /// Whether this member can forward the call to the leader in time. A member with a hung disk can
+  /// still renew leases that way, which a client with only one endpoint depends on.
+  private boolean canForwardToLeader(Attempt.Call call, CallKind kind) {
+    Health health = facts.health();
     return kind.isForwardedToLeader()
         && facts.leaderId() != 0
-        && sickness != Sickness.ISOLATED
-        && sickness != Sickness.LEADER_UNREACHABLE;
+        && switch (health.getSickness()) {
+          case ISOLATED, LEADER_UNREACHABLE -> health.getRecovering();
+          // A starved member reads renewals late, and cannot see how long they have waited. Only
+          // the Go client reopens its stream without telling the application.
+          case STARVED -> call.client() != ClientKind.GO;
+          case NONE, LOG_STALLED, DISK_STALLED, APPLY_STALLED, UNRECOGNIZED -> true;
+        };
   }
 }

@@ -7,12 +7,15 @@ import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.frontend.api.access.CallGate;
 import io.coxswain.server.frontend.api.access.RequireLeaderStreams;
 import io.coxswain.server.frontend.api.backend.CallerLoop;
+import io.coxswain.server.frontend.api.redirect.DrainSchedule.Drain;
+import io.coxswain.server.frontend.api.redirect.RedirectPolicy.Decision;
 import io.coxswain.server.frontend.api.redirect.RedirectPolicy.Verdict;
 import io.coxswain.server.frontend.api.response.ChunkSink;
 import io.coxswain.server.frontend.api.response.ChunkedCall;
 import io.coxswain.server.statemachine.contract.MemberFacts;
 import io.coxswain.server.statemachine.contract.WriteClaim;
 import io.coxswain.server.statemachine.watch.WatchStream;
+import io.coxswain.server.statemachine.watch.WatchStream.ResumeRule;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Metadata;
@@ -44,10 +47,6 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
   /// gRPC for Java keeps at most 1 MiB of a request for its retry.
   private static final int JAVA_RETRY_BYTES_MAX = 1_000_000;
 
-  /// How long to wait for a watch's final progress notifications to be sent. After that, the stream
-  /// is closed without them.
-  private static final Duration FINISH_MAX = Duration.ofSeconds(2);
-
   /// How long the `no leader` error is delayed for a stream that can be redirected. With a short
   /// election timeout, the error would otherwise close the stream before the health check marks
   /// this member as sick.
@@ -68,6 +67,7 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
   private final Executor loop;
   private final @Nullable WriteClaim claim;
   private final boolean logsInToReopen;
+  private final Optional<ResumeRule> resumeRule;
   private final ConditionTimer waiting = new ConditionTimer();
 
   /// Measures how long the member has had no leader. Confined to the lane that calls
@@ -80,7 +80,7 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
   private long responsesSeen;
   private boolean flushing;
   private boolean finishing;
-  private volatile boolean readmitted;
+  private volatile Decision admission;
 
   RedirectedCall(
       ServerCall<Q, R> transport,
@@ -92,7 +92,7 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
     this.shared = shared;
     this.stream = stream;
     this.loop = shared.loops().current();
-    this.claim = transport instanceof ChunkedCall<Q, R> chunked ? chunked.writeClaim() : null;
+    this.claim = transport instanceof ChunkedCall<Q, R> chunked ? claimOf(chunked, kind) : null;
     this.logsInToReopen = kind.isStream() && headers.containsKey(TOKEN);
     this.call =
         new Attempt.Call(
@@ -100,7 +100,17 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
             kind,
             "true".equals(headers.get(CallGate.REQUIRE_LEADER)),
             stream.origin(),
-            context.getDeadline());
+            now(),
+            Attempt.Call.timeoutNanosOf(context.getDeadline()));
+    this.resumeRule = kind == CallKind.WATCH ? call.client().resumeRule(headers) : Optional.empty();
+    this.admission =
+        new Decision(
+            shared.policy().mayBeLastAttempt(call) ? Verdict.READMIT : Verdict.SERVE,
+            Series.startingWith(call, call.arrivalNanos()));
+  }
+
+  private static WriteClaim claimOf(ChunkedCall<?, ?> call, CallKind kind) {
+    return kind == CallKind.WAITING ? call.cleanupClaim() : call.writeClaim();
   }
 
   ServerCall.Listener<Q> start(Metadata headers, ServerCallHandler<Q, R> next) {
@@ -125,26 +135,28 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
   }
 
   private boolean canRedirect() {
-    return shared.policy().canRedirect(call.client(), call.kind(), call.requiresLeader(), now());
+    return shared.policy().canRedirect(call, call.kind(), now());
   }
 
   private boolean shouldDelayNoLeaderError() {
-    return !readmitted
+    return admission.verdict() != Verdict.READMIT
         && canRedirect()
         && leaderless.recordAndGetDuration(now()).compareTo(NO_LEADER_DELAY) < 0;
   }
 
   @Override
   void onFirstRequest() {
-    switch (shared.policy().decideNewCall(call.toAttempt(firstRequest(), now()), now())) {
-      case Verdict.Serve(boolean again) -> {
-        readmitted = again;
-        startHandler();
-      }
-      case Verdict.Reject(Duration delay) ->
-          shared.loops().delayedExecutor(delay).execute(this::rejectOrServe);
-      case Verdict.NoLeader() -> close(WireError.NO_LEADER.status(), new Metadata());
+    admission = shared.policy().decideNewCall(call.toAttempt(firstRequest()), now());
+    switch (admission.verdict()) {
+      case SERVE, READMIT -> startHandler();
+      case REJECT -> rejectAfter(RedirectPolicy.DELAY);
+      case REJECT_SLOWLY -> rejectAfter(RedirectPolicy.STALLED_DELAY);
+      case NO_LEADER -> close(WireError.NO_LEADER.status(), new Metadata());
     }
+  }
+
+  private void rejectAfter(Duration delay) {
+    shared.loops().delayedExecutor(delay).execute(this::rejectOrServe);
   }
 
   private void rejectOrServe() {
@@ -157,11 +169,11 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
 
   /// Schedules a check on the client's event loop that aborts the call if the policy says so. May
   /// be called from any thread.
-  void scheduleRedirectCheck(boolean draining) {
-    loop.execute(() -> redirectIfNeeded(draining));
+  void scheduleRedirectCheck(Drain drain) {
+    loop.execute(() -> redirectIfNeeded(drain));
   }
 
-  private void redirectIfNeeded(boolean draining) {
+  private void redirectIfNeeded(Drain drain) {
     if (hasEnded() || isDeferred() || finishing || !checkAndRecordSickness()) {
       return;
     }
@@ -174,15 +186,19 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
     if (!shared
             .policy()
             .shouldAbortCall(
-                call, kind, readmitted, waiting.recordAndGetDuration(now()), draining, now())
+                call, kind, admission, waiting.recordAndGetDuration(now()), drain, now())
         || !fitsRetryBuffer()) {
       return;
     }
-    if (watchers != null && (call.client() == ClientKind.GO || call.client() == ClientKind.JAVA)) {
-      finishWatchStream(watchers);
+    if (watchers != null && resumeRule.isPresent()) {
+      finishWatchStream(watchers, resumeRule.get());
     } else if (!hasRequestedMessages() || tryWithdrawRequest(kind)) {
       abortAndRedirect(true);
-    } else if (kind == CallKind.WAITING && draining && claim != null && claim.tryWithdraw()) {
+    } else if (kind == CallKind.WAITING
+        && drain == Drain.BEHIND_SERVICE
+        && shared.facts().health().getStalled()
+        && claim != null
+        && claim.tryWithdraw()) {
       abortAndRedirect(false);
     }
   }
@@ -192,21 +208,18 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
   private boolean tryWithdrawRequest(CallKind kind) {
     return switch (kind) {
       case WATCH, KEEP_ALIVE -> true;
-      case READ, LOGIN, TIME_TO_LIVE -> firstRequest() != null && !hasSentHeaders();
+      case READ, STREAMED_READ, LOGIN, TIME_TO_LIVE -> firstRequest() != null && !hasSentHeaders();
       case WRITE -> firstRequest() != null && claim != null && claim.tryWithdraw();
       case EXEMPT, LOCAL_READ, UNCLAIMED_WRITE, WAITING -> false;
     };
   }
 
-  /// Sends a watch stream's final progress notifications and then closes it. A jetcd stream is
-  /// closed only if none of its watchers is still catching up. jetcd resumes a watch at the store's
-  /// revision at the time of the watcher's creation, so it would skip the older events that such a
-  /// watcher has not received yet.
-  private void finishWatchStream(WatchStream open) {
-    boolean onlyIfSynced = call.client() == ClientKind.JAVA;
+  /// Closes a watch stream if its client can resume all its watchers. Otherwise the stream stays,
+  /// and the next check tries again.
+  private void finishWatchStream(WatchStream open, ResumeRule rule) {
     finishing = true;
     var _ =
-        open.finish(onlyIfSynced)
+        open.finish(rule, shared.facts().health().getCompactedRevision())
             .thenAcceptAsync(
                 closed -> {
                   finishing = closed;
@@ -214,9 +227,6 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
                   onFlushed();
                 },
                 loop);
-    if (!onlyIfSynced) {
-      shared.loops().delayedExecutor(FINISH_MAX).execute(() -> abortAndRedirect(true));
-    }
   }
 
   /// Closes a finished watch stream once its responses are sent. Closing it earlier would drop
@@ -258,7 +268,7 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
       return;
     }
     boolean refuse = retryable && !hasSentHeaders() && shouldRefuseStream();
-    shared.policy().onRejected(call.toAttempt(firstRequest(), now()), refuse, now());
+    shared.policy().onRejected(call.toAttempt(firstRequest()), admission.series(), now());
     shared.redirectCounter().accept(call.client(), cause);
     if (refuse) {
       stream.refuseStream();
@@ -281,12 +291,12 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
   /// After an error status, a Go client with a password logs in again before it reopens a stream.
   /// It alternates between endpoints, so with two of them every login would go to the healthy
   /// member and every stream to the sick one. A refused stream is retried by gRPC itself, without a
-  /// login.
+  /// login. That is also the only retry of a streamed read.
   private boolean shouldRefuseStream() {
     return switch (call.client()) {
-      case GO -> logsInToReopen;
+      case GO -> logsInToReopen || call.isRetriedOnce();
       case JAVA, PATRONI -> true;
-      case OTHER -> false;
+      case NODE, OTHER -> false;
     };
   }
 

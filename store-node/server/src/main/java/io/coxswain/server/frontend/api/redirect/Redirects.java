@@ -9,6 +9,7 @@ import io.coxswain.server.base.metrics.LimitMetric;
 import io.coxswain.server.base.metrics.Metrics;
 import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.frontend.api.backend.CallerLoop;
+import io.coxswain.server.frontend.api.redirect.DrainSchedule.Drain;
 import io.coxswain.server.frontend.api.response.ChunkSink;
 import io.coxswain.server.statemachine.contract.MemberFacts;
 import io.coxswain.server.statemachine.watch.WatchStream;
@@ -86,16 +87,15 @@ public final class Redirects implements ServerInterceptor {
   public void tick(Runnable drainConnections) {
     shared.policy().tick(shared.clock().nanoTime());
     Health health = facts.health();
-    boolean draining = enabled && drains.tryStartDrain(health, shared.clock().nanoTime());
+    Drain drain = enabled ? drains.tryStartDrain(health, shared.clock().nanoTime()) : Drain.NONE;
     if (health.getSickness() == Sickness.NONE) {
       long calls = redirected.getAndSet(0);
       if (calls > 0) {
-        shared.policy().onRecovered();
         LOG.atInfo().addKeyValue("requests", calls).log("stopped redirecting clients");
       }
       return;
     }
-    if (draining) {
+    if (drain != Drain.NONE) {
       LOG.atWarn()
           .addKeyValue("reason", health.getSickness())
           .log(
@@ -104,7 +104,7 @@ public final class Redirects implements ServerInterceptor {
       drained.increment();
       drainConnections.run();
     }
-    shared.openCalls().forEach(call -> call.scheduleRedirectCheck(draining));
+    shared.openCalls().forEach(call -> call.scheduleRedirectCheck(drain));
   }
 
   /// Returns the `coxswain.admin.v1.Redirect` service. The caller must add authorization.

@@ -2,8 +2,8 @@
 ///
 /// `Redirects` wraps each client call in a `RedirectedCall`. `RedirectPolicy` decides from the
 /// member's health, the `ClientKind` and the `CallKind` whether the call is served or rejected.
-/// `RejectedAttempts` recognizes a client that keeps retrying on this member, and `DrainSchedule` decides
-/// when to close connections.
+/// `RejectedAttempts` recognizes the retries of one connection, from which its `Offer` infers whether
+/// the client has another endpoint. `DrainSchedule` decides when to close connections.
 ///
 /// Start reading at `RedirectPolicy`.
 @NullMarked

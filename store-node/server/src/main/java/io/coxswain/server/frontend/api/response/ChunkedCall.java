@@ -22,6 +22,7 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private final CallOrigin origin = ChunkSink.currentCallOrigin();
   private final List<Runnable> whenEnded = new ArrayList<>();
   private final WriteClaim claim = new WriteClaim();
+  private final WriteClaim cleanup = new WriteClaim();
   private @Nullable ChunkedMessage chunks;
   private volatile boolean ended;
 
@@ -54,6 +55,7 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     return new SimpleForwardingServerCallListener<>(next) {
       @Override
       public void onCancel() {
+        claim.tryWithdraw();
         markEnded();
         super.onCancel();
       }
@@ -74,9 +76,15 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     return origin;
   }
 
-  /// Returns the handle for withdrawing this call's write when its client is redirected.
+  /// Returns the handle for withdrawing this call's write when its client is redirected. The write is
+  /// also withdrawn when the call is cancelled or its deadline passes.
   public WriteClaim writeClaim() {
     return claim;
+  }
+
+  /// Returns the handle for withdrawing the write that cleans up after this call has failed.
+  public WriteClaim cleanupClaim() {
+    return cleanup;
   }
 
   private void markEnded() {

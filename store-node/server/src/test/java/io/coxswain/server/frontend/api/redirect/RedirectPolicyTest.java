@@ -1,10 +1,17 @@
 package io.coxswain.server.frontend.api.redirect;
 
+import static io.coxswain.server.frontend.api.redirect.RedirectPolicy.Verdict.NO_LEADER;
+import static io.coxswain.server.frontend.api.redirect.RedirectPolicy.Verdict.READMIT;
+import static io.coxswain.server.frontend.api.redirect.RedirectPolicy.Verdict.REJECT;
+import static io.coxswain.server.frontend.api.redirect.RedirectPolicy.Verdict.REJECT_SLOWLY;
+import static io.coxswain.server.frontend.api.redirect.RedirectPolicy.Verdict.SERVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.api.telemetry.Health;
 import io.coxswain.api.telemetry.Health.Sickness;
 import io.coxswain.server.frontend.api.FakeMember;
+import io.coxswain.server.frontend.api.redirect.DrainSchedule.Drain;
+import io.coxswain.server.frontend.api.redirect.RedirectPolicy.Decision;
 import io.coxswain.server.frontend.api.redirect.RedirectPolicy.Verdict;
 import io.coxswain.server.limits.memory.CallOrigin;
 import java.time.Duration;
@@ -13,118 +20,163 @@ import java.util.List;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RedirectPolicyTest {
-  private static final Verdict REJECT = new Verdict.Reject(RedirectPolicy.DELAY);
-  private static final Verdict SERVE = new Verdict.Serve(false);
-  private static final Verdict READMIT = new Verdict.Serve(true);
-
   private final FakeMember member = new FakeMember();
-  private final RedirectPolicy policy = new RedirectPolicy(member, 0);
+  private RedirectPolicy policy = new RedirectPolicy(member, 0);
   private long now;
 
   @BeforeEach
   void isolate() {
     member.leaderId = 0;
-    member.health = Health.newBuilder().setSickness(Sickness.ISOLATED).build();
+    member.health = Health.newBuilder().setSickness(Sickness.ISOLATED).setStalled(true).build();
   }
 
-  private static Attempt go(CallKind kind, boolean requiresLeader, int request) {
-    return new Attempt(ClientKind.GO, kind, requiresLeader, "client", request, 0);
+  private void slowDown(Sickness cause) {
+    member.leaderId = 1;
+    member.health = Health.newBuilder().setSickness(cause).setLeaderWorks(true).build();
   }
 
-  /// Five attempts a second, for 4 s.
+  private Attempt attempt(ClientKind client, CallKind kind, boolean requiresLeader, int request) {
+    return new Attempt(
+        new Attempt.Call(client, kind, requiresLeader, CallOrigin.INTERNAL, now, 0), kind, request);
+  }
+
+  private Attempt go(CallKind kind, boolean requiresLeader, int request) {
+    return attempt(ClientKind.GO, kind, requiresLeader, request);
+  }
+
+  private Verdict decide(Attempt attempt) {
+    Decision decision = policy.decideNewCall(attempt, now);
+    if (decision.verdict() == REJECT || decision.verdict() == REJECT_SLOWLY) {
+      policy.onRejected(attempt, decision.series(), now);
+    }
+    return decision.verdict();
+  }
+
+  private boolean aborts(Attempt running, Verdict admission, Duration waited, Drain drain) {
+    Decision decision = new Decision(admission, Series.startingWith(running.call(), now));
+    return policy.shouldAbortCall(running.call(), running.kind(), decision, waited, drain, now);
+  }
+
+  /// Attempts every 300 ms, for 4.5 s.
   private List<Verdict> repeat(IntFunction<Attempt> attempt) {
     List<Verdict> verdicts = new ArrayList<>();
-    for (int i = 0; i < 20; i++) {
-      now += Duration.ofMillis(200).toNanos();
-      verdicts.add(policy.decideNewCall(attempt.apply(i), now));
+    for (int i = 0; i < 15; i++) {
+      now += Duration.ofMillis(300).toNanos();
+      verdicts.add(decide(attempt.apply(i)));
     }
     return verdicts;
   }
 
   @Test
   void aWatchThatKeepsComingBackIsServedButManyDifferentOnesAreNot() {
-    assertThat(repeat(i -> go(CallKind.WATCH, true, i))).containsOnly(REJECT);
-    assertThat(repeat(_ -> go(CallKind.WATCH, true, -1))).startsWith(REJECT).endsWith(READMIT);
+    assertThat(repeat(i -> go(CallKind.WATCH, true, i))).containsOnly(REJECT_SLOWLY);
+    assertThat(repeat(_ -> go(CallKind.WATCH, true, -1)).indexOf(READMIT)).isEqualTo(10);
+  }
+
+  @Test
+  void aSlowMemberServesAReturningWatchSoonerAndKeepsIt() {
+    slowDown(Sickness.DISK_STALLED);
+    assertThat(repeat(_ -> go(CallKind.WATCH, true, 1)).indexOf(READMIT)).isEqualTo(4);
+    assertThat(aborts(go(CallKind.WATCH, true, 1), READMIT, Duration.ofHours(1), Drain.NONE))
+        .isFalse();
   }
 
   @Test
   void onlyAWriteThatRequiresALeaderLearnsOfALostQuorum() {
-    assertThat(repeat(_ -> go(CallKind.WRITE, false, 1))).containsOnly(REJECT);
+    assertThat(repeat(_ -> go(CallKind.WRITE, false, 1))).containsOnly(REJECT_SLOWLY);
     assertThat(repeat(_ -> go(CallKind.WRITE, true, 1))).containsOnlyOnce(READMIT);
   }
 
   @Test
+  void aReadThatRequiresALeaderWaitsOnlyOnceForThatError() {
+    assertThat(repeat(_ -> go(CallKind.READ, true, 1)))
+        .startsWith(REJECT_SLOWLY)
+        .endsWith(READMIT, READMIT, READMIT);
+  }
+
+  @Test
   void aLoginReportsALostQuorumOnlyForAWatchThatWasEndedHere() {
-    assertThat(repeat(_ -> go(CallKind.LOGIN, true, 1))).containsOnly(REJECT);
-    policy.onRejected(go(CallKind.WATCH, true, 0), false, now);
-    assertThat(repeat(_ -> go(CallKind.LOGIN, true, 1))).endsWith(new Verdict.NoLeader());
+    assertThat(repeat(_ -> go(CallKind.LOGIN, true, 1))).containsOnly(REJECT_SLOWLY);
+    decide(go(CallKind.WATCH, true, 0));
+    assertThat(repeat(_ -> go(CallKind.LOGIN, true, 1))).endsWith(NO_LEADER);
     assertThat(repeat(_ -> go(CallKind.LOGIN, false, 1))).containsOnly(REJECT);
-  }
-
-  @Test
-  void anApplicationThatPollsIsNotSlowedDown() {
-    assertThat(repeat(_ -> go(CallKind.READ, false, 1))).containsOnly(REJECT);
-  }
-
-  @Test
-  void theHundredAttemptsOfAReadLastMoreThanAMinute() {
-    Attempt read = new Attempt(ClientKind.GO, CallKind.READ, false, "client", 1, 1234);
-    for (int i = 0; i < 100; i++) {
-      now += ((Verdict.Reject) policy.decideNewCall(read, now)).delay().plusMillis(25).toNanos();
-    }
-    assertThat(Duration.ofNanos(now)).isGreaterThan(Duration.ofMinutes(1));
   }
 
   @Test
   void ofTheCallsThatRequireALeaderOnlyWatchesAreRedirectedWhenTheOthersRefuse() {
     member.health = member.health.toBuilder().setQuorumRefuses(true).build();
-    assertThat(policy.decideNewCall(go(CallKind.WATCH, true, 1), now)).isEqualTo(REJECT);
-    assertThat(policy.decideNewCall(go(CallKind.WRITE, true, 1), now)).isEqualTo(SERVE);
-    assertThat(policy.decideNewCall(go(CallKind.WRITE, false, 1), now)).isEqualTo(REJECT);
+    assertThat(decide(go(CallKind.WATCH, true, 1))).isEqualTo(REJECT_SLOWLY);
+    assertThat(decide(go(CallKind.WRITE, true, 1))).isEqualTo(SERVE);
+    assertThat(decide(go(CallKind.WRITE, false, 1))).isEqualTo(REJECT_SLOWLY);
   }
 
   @Test
   void aMemberThatReachesTheLeaderRenewsLeasesUntilARenewalHangs() {
-    assertThat(policy.decideNewCall(go(CallKind.KEEP_ALIVE, true, 0), now)).isEqualTo(REJECT);
-    member.leaderId = 1;
-    member.health = Health.newBuilder().setSickness(Sickness.DISK_STALLED).build();
-    var call =
-        new Attempt.Call(ClientKind.GO, CallKind.KEEP_ALIVE, true, CallOrigin.INTERNAL, null);
+    Attempt renewal = go(CallKind.KEEP_ALIVE, true, 0);
+    assertThat(decide(renewal)).isEqualTo(REJECT_SLOWLY);
+    slowDown(Sickness.DISK_STALLED);
 
-    assertThat(policy.decideNewCall(call.toAttempt(null, now), now)).isEqualTo(SERVE);
-    assertThat(policy.shouldAbortCall(call, call.kind(), false, Duration.ZERO, true, now))
-        .isFalse();
-    assertThat(policy.shouldAbortCall(call, call.kind(), false, Duration.ofSeconds(1), false, now))
-        .isTrue();
+    assertThat(decide(renewal)).isEqualTo(SERVE);
+    assertThat(aborts(renewal, SERVE, Duration.ZERO, Drain.BEHIND_SERVICE)).isFalse();
+    assertThat(aborts(renewal, SERVE, Duration.ofSeconds(1), Drain.NONE)).isTrue();
+
+    slowDown(Sickness.STARVED);
+    assertThat(aborts(renewal, SERVE, Duration.ZERO, Drain.NONE)).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // client, kind, stalled, drain, aborted
+    "OTHER,   WATCH,      true,  BEHIND_SERVICE, false",
+    "OTHER,   READ,       true,  BEHIND_SERVICE, true",
+    "OTHER,   READ,       true,  UNKNOWN_ROUTE,  false",
+    "OTHER,   READ,       false, BEHIND_SERVICE, false",
+    "OTHER,   KEEP_ALIVE, true,  UNKNOWN_ROUTE,  false",
+    "JAVA,    WRITE,      true,  UNKNOWN_ROUTE,  false",
+    "JAVA,    WRITE,      true,  BEHIND_SERVICE, true",
+    "JAVA,    WATCH,      false, UNKNOWN_ROUTE,  true",
+    "GO,      READ,       false, BEHIND_SERVICE, false",
+    "GO,      WATCH,      false, UNKNOWN_ROUTE,  true",
+    "NODE,    WATCH,      false, BEHIND_SERVICE, false",
+    "NODE,    WATCH,      true,  UNKNOWN_ROUTE,  true",
+    "PATRONI, WATCH,      false, BEHIND_SERVICE, false",
+    "PATRONI, WATCH,      true,  UNKNOWN_ROUTE,  true",
+  })
+  void aDrainEndsOnlyCallsThatLoseNothingOrHaveSomewhereToGo(
+      ClientKind client, CallKind kind, boolean stalled, Drain drain, boolean aborted) {
+    member.health = member.health.toBuilder().setStalled(stalled).build();
+    now += Duration.ofMinutes(1).toNanos();
+
+    assertThat(aborts(attempt(client, kind, false, 1), READMIT, Duration.ofSeconds(2), drain))
+        .isEqualTo(aborted);
   }
 
   @Test
   void aJavaWatchThatAllMembersRefuseIsServedInTheEnd() {
-    assertThat(repeat(_ -> new Attempt(ClientKind.JAVA, CallKind.WATCH, true, "client", 1, 0)))
-        .startsWith(new Verdict.Reject(Duration.ZERO))
-        .endsWith(READMIT);
+    now += Duration.ofMinutes(1).toNanos();
+    assertThat(repeat(_ -> attempt(ClientKind.JAVA, CallKind.WATCH, true, 1)).indexOf(READMIT))
+        .isEqualTo(10);
   }
 
   @Test
-  void anEqualJavaReadIsARetryUntilOneHasGoneElsewhere() {
-    Attempt read = new Attempt(ClientKind.JAVA, CallKind.READ, false, "client", 1, 0);
-    for (int i = 0; i < 3; i++) {
-      now += Duration.ofSeconds(1).toNanos();
-      policy.onRejected(read, true, now);
-      assertThat(policy.decideNewCall(read, now)).isEqualTo(READMIT);
-    }
+  void theLateRetryOfAJavaWriteIsServedUnlessTheClientHasAnotherEndpoint() {
+    now += Duration.ofMinutes(1).toNanos();
+    assertThat(repeat(_ -> attempt(ClientKind.JAVA, CallKind.WRITE, false, 1)))
+        .startsWith(REJECT, READMIT, REJECT, READMIT);
 
-    policy.onRejected(read, true, now);
-    now += Duration.ofSeconds(1).toNanos();
-    policy.onRejected(read, true, now);
-    assertThat(policy.decideNewCall(read, now)).isInstanceOf(Verdict.Reject.class);
+    repeat(i -> attempt(ClientKind.JAVA, CallKind.READ, false, i));
+    assertThat(repeat(_ -> attempt(ClientKind.JAVA, CallKind.WRITE, false, 2)))
+        .startsWith(REJECT, REJECT);
   }
 
   @Test
   void aStartingMemberLetsJavaCallsWait() {
-    assertJavaWaitsFor(new RedirectPolicy(member, now), Duration.ofSeconds(10));
+    policy = new RedirectPolicy(member, now);
+    assertJavaWaitsFor(Duration.ofSeconds(10));
   }
 
   @Test
@@ -132,25 +184,25 @@ class RedirectPolicyTest {
     member.health = member.health.toBuilder().setQuorumRefuses(true).build();
     policy.tick(now);
     member.health = member.health.toBuilder().setQuorumRefuses(false).build();
-    assertJavaWaitsFor(policy, Duration.ofSeconds(10));
+    assertJavaWaitsFor(Duration.ofSeconds(10));
   }
 
   @Test
   void aMemberThatHasJustFoundALeaderLetsJavaCallsWait() {
+    now += Duration.ofMinutes(1).toNanos();
     policy.tick(now);
     member.leaderId = 1;
-    assertJavaWaitsFor(policy, Duration.ofSeconds(2));
+    assertJavaWaitsFor(Duration.ofSeconds(2));
   }
 
-  private void assertJavaWaitsFor(RedirectPolicy tested, Duration window) {
-    var call = new Attempt.Call(ClientKind.JAVA, CallKind.WRITE, false, CallOrigin.INTERNAL, null);
-    assertThat(tested.decideNewCall(call.toAttempt(null, now), now)).isEqualTo(SERVE);
-    assertThat(tested.decideNewCall(go(CallKind.WRITE, false, 1), now)).isEqualTo(REJECT);
+  private void assertJavaWaitsFor(Duration window) {
+    Attempt write = attempt(ClientKind.JAVA, CallKind.WRITE, false, 0);
+    assertThat(decide(write)).isEqualTo(SERVE);
+    assertThat(decide(go(CallKind.WRITE, false, 1))).isEqualTo(REJECT_SLOWLY);
     now += window.toNanos() - 1;
-    assertThat(tested.shouldAbortCall(call, call.kind(), false, window, false, now)).isFalse();
+    assertThat(aborts(write, SERVE, window, Drain.NONE)).isFalse();
     now++;
-    assertThat(tested.shouldAbortCall(call, call.kind(), false, window, false, now)).isTrue();
-    assertThat(tested.decideNewCall(call.toAttempt(null, now), now))
-        .isInstanceOf(Verdict.Reject.class);
+    assertThat(aborts(write, SERVE, window, Drain.NONE)).isTrue();
+    assertThat(decide(write)).isEqualTo(REJECT);
   }
 }
