@@ -64,6 +64,7 @@ public final class ScratchCluster implements Closeable {
   private final List<Resources> members =
       Stream.generate(() -> resources.add(new Resources())).limit(SIZE).toList();
   private final List<ManagedChannel> channels = new ArrayList<>();
+  private @Nullable EventLoopGroup clientLoop;
   private volatile @Nullable Throwable failure;
 
   ScratchCluster(Starter starter, Path directory, Transport transport, Pace pace)
@@ -98,7 +99,7 @@ public final class ScratchCluster implements Closeable {
     awaitReady(startMember(1, true));
     awaitReady(first);
     awaitReady(startMember(2, false));
-    connect();
+    connectToAll();
   }
 
   /// Stops a member without a leader transfer.
@@ -206,26 +207,35 @@ public final class ScratchCluster implements Closeable {
     return (secure ? "https://" : "http://") + host + ":" + port;
   }
 
-  private void connect() throws IOException {
+  /// Opens a connection to a member, which lasts until the cluster is closed.
+  ///
+  /// @param userAgent precedes gRPC's own user agent, unless it is null
+  ManagedChannel connect(int member, @Nullable String userAgent) throws IOException {
+    ChannelCredentials credentials =
+        transport.clientTls ? tls.clientCredentials() : InsecureChannelCredentials.create();
+    ManagedChannel channel =
+        NettyChannelBuilder.forAddress(new InetSocketAddress(host, ports.get(member)), credentials)
+            .eventLoopGroup(Objects.requireNonNull(clientLoop))
+            .channelType(Sockets.clientChannelType(false))
+            .userAgent(userAgent)
+            .directExecutor()
+            .disableRetry()
+            .build();
+    resources.onClose(
+        () -> channel.shutdownNow().awaitTermination(CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS));
+    return channel;
+  }
+
+  private void connectToAll() throws IOException {
     EventLoopGroup loop =
         new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("warm-up", true), Sockets.ioHandlers());
     resources.onClose(() ->
         loop.shutdownGracefully(0, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS)
             .await(CLOSE_MILLIS_MAX));
-    ChannelCredentials credentials =
-        transport.clientTls ? tls.clientCredentials() : InsecureChannelCredentials.create();
-    for (int port : ports.subList(0, SIZE)) {
-      ManagedChannel channel =
-          NettyChannelBuilder.forAddress(new InetSocketAddress(host, port), credentials)
-              .eventLoopGroup(loop)
-              .channelType(Sockets.clientChannelType(false))
-              .directExecutor()
-              .disableRetry()
-              .build();
-      resources.onClose(
-          () -> channel.shutdownNow().awaitTermination(CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS));
-      channels.add(channel);
+    clientLoop = loop;
+    for (int member = 0; member < SIZE; member++) {
+      channels.add(connect(member, null));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.coxswain.server.node.warmup;
 
 import io.coxswain.server.base.config.NodeConfig;
+import io.coxswain.server.base.config.WarmUpMode;
 import io.coxswain.server.base.platform.FileDisk;
 import io.coxswain.server.base.platform.Jvm;
 import io.coxswain.server.base.platform.MutedThreads;
@@ -203,6 +204,9 @@ public final class WarmUp {
       workload.failOver();
       while (shouldContinue.getAsBoolean()) {
         workload.runRound();
+      }
+      if (plan.mode() == WarmUpMode.TRAINING && transport.equals(plan.transports().getLast())) {
+        RedirectWorkload.run(cluster);
       }
     } catch (Pace.Stopped _) {
       // Stopping early is harmless: the JIT-compiled code remains, and the caller may start another

@@ -85,11 +85,16 @@ final class Workload {
   Workload(ScratchCluster cluster, Runnable onResponse) {
     this.cluster = cluster;
     this.onResponse = onResponse;
+    this.headers = etcdHeaders();
+  }
+
+  /// Adds the header that etcd's Go client sends.
+  static ClientInterceptor etcdHeaders() {
     Metadata sent = new Metadata();
     sent.put(
         Metadata.Key.of("client-api-version", Metadata.ASCII_STRING_MARSHALLER),
         ApiVersion.CLUSTER);
-    headers = MetadataUtils.newAttachHeadersInterceptor(sent);
+    return MetadataUtils.newAttachHeadersInterceptor(sent);
   }
 
   /// Sends a few hundred requests while watches are open, and then transfers leadership.
