@@ -12,6 +12,8 @@
   <properties>
     <!-- The etcd release whose API is spoken and against which it is measured. -->
     <etcd.api.version>3.7.3</etcd.api.version>
+    <!-- A simulation with large values keeps up to 700 MB of files in memory, and two run at a time. -->
+    <coxswain.server.test.args>${coxswain.test.args} -Xmx3g ${coxswain.test.jit}</coxswain.server.test.args>
   </properties>
 
   <dependencies>
@@ -167,6 +169,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <forkCount>2</forkCount>
+          <argLine>${coxswain.server.test.args}</argLine>
         </configuration>
       </plugin>
       <plugin>
@@ -175,6 +178,7 @@
         <configuration>
           <!-- Members spend much of a test waiting for timeouts, so four classes at a time fit two cores. -->
           <forkCount>4</forkCount>
+          <argLine>${coxswain.server.test.args}</argLine>
         </configuration>
       </plugin>
       <plugin>

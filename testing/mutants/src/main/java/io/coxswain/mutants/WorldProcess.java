@@ -41,7 +41,8 @@ record WorldProcess(World world, String classPath, Path log) {
   private Process start(long from, long worldsMax, long seconds, Path result) throws IOException {
     return new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xmx512m",
+            // A simulation of members with large values keeps up to 700 MB of files in memory.
+            "-Xmx2g",
             "-XX:+UseSerialGC",
             // A miscompiled copy would count as a detected mutant (decision 063).
             "-XX:+UnlockDiagnosticVMOptions",
