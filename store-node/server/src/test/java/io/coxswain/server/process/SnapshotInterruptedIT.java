@@ -46,13 +46,15 @@ class SnapshotInterruptedIT {
     behind = cluster.member("c");
     long id = behind.status().getHeader().getMemberId();
     behind.kill();
-    MemberProcess writer = cluster.member("a");
-    writer.await(
+    MemberProcess survivor = cluster.member("a");
+    survivor.await(
         "to have another leader",
         () -> {
-          long leader = writer.status().getLeader();
+          long leader = survivor.status().getLeader();
           return leader != 0 && leader != id;
         });
+    // A follower may still get a snapshot of its own, which fails its writes in flight.
+    MemberProcess writer = leader();
     SplittableRandom random = new SplittableRandom(1);
     byte[] value = new byte[VALUE_BYTES];
     for (int i = 0; i < VALUES; i++) {
@@ -89,10 +91,7 @@ class SnapshotInterruptedIT {
 
   @Test
   void theLeaderIsKilledInTheMiddle() throws Exception {
-    long leader = cluster.member("a").status().getLeader();
-    MemberProcess sender =
-        cluster.memberThat(
-            member -> member != behind && member.status().getHeader().getMemberId() == leader);
+    MemberProcess sender = leader();
     MemberProcess other = cluster.memberThat(member -> member != behind && member != sender);
     sender.kill();
     assertThat(files(sender, "outgoing")).as("left by the process that was killed").isNotEmpty();
@@ -102,6 +101,12 @@ class SnapshotInterruptedIT {
     sender.await("to be back", () -> sender.status().getHeader().getRevision() >= revision);
     // It may lead again, and send another.
     sender.await("to tidy up", () -> files(sender, "outgoing").isEmpty());
+  }
+
+  private MemberProcess leader() {
+    long leader = cluster.member("a").status().getLeader();
+    return cluster.memberThat(
+        member -> member != behind && member.status().getHeader().getMemberId() == leader);
   }
 
   private void awaitTheWhole(MemberProcess other) throws InterruptedException {
