@@ -27,8 +27,8 @@ final class RedirectPolicy {
   /// attempts over more than a request timeout, and keeps streams from reopening in a tight loop.
   static final Duration STALLED_DELAY = Duration.ofMillis(70);
 
-  /// A stalled member starts a read that keeps returning, and rejects it after a quarter of its
-  /// age, but at most after this time. The client's attempts then last for minutes.
+  /// A stalled member starts a read that has kept returning for [#GRACE], and rejects it after an
+  /// eighth of its age, but at most after this time. The client's attempts then last for a minute.
   private static final Duration READ_PATIENCE_MAX = Duration.ofSeconds(2);
 
   /// A client that has retried a call on a stalled member for this long is assumed to have no
@@ -50,6 +50,9 @@ final class RedirectPolicy {
 
   /// A slow member serves a call that has returned this often, at whatever pace.
   private static final int RETURNS_MAX = 20;
+
+  /// The Go client gives up after this many attempts, so a longer series is an application that polls.
+  private static final int GO_ATTEMPTS = 100;
 
   /// The least recently used connection beyond this number is forgotten.
   private static final int CONNECTIONS_MAX = 4096;
@@ -211,7 +214,7 @@ final class RedirectPolicy {
           : Verdict.REJECT_SLOWLY;
     }
     if (kind == CallKind.READ || kind == CallKind.LOGIN || kind == CallKind.TIME_TO_LIVE) {
-      return series.steadyAge(nowNanos).compareTo(Offer.DURATION) >= 0
+      return series.steadyAge(nowNanos).compareTo(GRACE) >= 0 && series.returns() < GO_ATTEMPTS
           ? Verdict.READMIT
           : Verdict.REJECT;
     }
@@ -287,7 +290,7 @@ final class RedirectPolicy {
       return waited.compareTo(STREAM_PATIENCE) >= 0;
     }
     Duration patience =
-        Comparators.min(series.steadyAge(call.arrivalNanos()).dividedBy(4), READ_PATIENCE_MAX);
+        Comparators.min(series.steadyAge(call.arrivalNanos()).dividedBy(8), READ_PATIENCE_MAX);
     return !call.isRetriedOnce() && waited.compareTo(patience) >= 0;
   }
 

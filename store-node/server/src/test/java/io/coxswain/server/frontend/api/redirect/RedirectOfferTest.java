@@ -108,6 +108,16 @@ class RedirectOfferTest {
         .allMatch(request -> request.outcome == Outcome.SERVED_BY_HEALTHY && request.latency < 50);
   }
 
+  @Test
+  void anApplicationThatPollsAtThePaceOfRetriesIsSlowedDownOnlyForAWhile() {
+    ModelClient model = new Load(0, 0, true).on(HUNG, 1, 3);
+    model.poll(500, 15, READ);
+
+    assertThat(model.count(Outcome.SERVED_BY_HEALTHY)).isEqualTo(500);
+    assertThat(model.requests.subList(0, 30)).allMatch(request -> request.latency < 50);
+    assertThat(model.requests.subList(210, 500)).allMatch(request -> request.latency < 50);
+  }
+
   @ParameterizedTest
   @CsvSource({"1, 0", "1, 600000", "3, 0", "3, 600000", "5, 0", "5, 600000"})
   void theAttemptsOnStalledMembersOutlastWhatEtcdWouldWaitFor(int endpoints, long timeout) {
@@ -115,7 +125,9 @@ class RedirectOfferTest {
     model.poll(1, 0, READ);
     model.poll(1, 0, WRITE);
 
-    assertThat(model.requests.getFirst().latency).as("a read").isGreaterThan(30_000);
+    assertThat(model.requests.getFirst().latency)
+        .as("a read")
+        .isGreaterThan(endpoints == 1 ? 60_000 : 15_000);
     assertThat(model.requests.getLast().latency).as("a write").isGreaterThan(7000);
   }
 
