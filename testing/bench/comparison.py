@@ -16,6 +16,7 @@ STANDARD_ERRORS = 3
 LAG_FACTOR, LAG_MARGIN_SECONDS = 1.5, 4
 REQUESTS = {"put": "failed puts", "get": "failed reads", "stream": "failed RangeStream reads"}
 WATCH_LAG, QUIET_WATCH_LAG = "watch lag, s", "lag of quiet watches without progress, s"
+DEAD_WATCHES, EARLY_REPEATS = "ended or silent watches", "writes repeated during the fault"
 LOST_LEASES, ALL_CLIENTS = "lost leases", "all clients"
 
 
@@ -57,13 +58,13 @@ def measures(figures: Figures, repeated_writes: int, repeated_during_fault: int)
         **{REQUESTS[kind]: Value(figures.failed[kind], count) for kind, count in figures.sent.items()},
         WATCH_LAG: Value(figures.watch_lag or 0),
         QUIET_WATCH_LAG: Value(figures.quiet_watch_lag or 0),
-        "ended or silent watches": Value(figures.ended_watches + figures.silent_watches),
+        DEAD_WATCHES: Value(figures.ended_watches + figures.silent_watches),
         "repeated events": Value(figures.duplicates),
         "empty watch responses": Value(figures.flaws["empty-response"]),
         "events without prev_kv": Value(figures.flaws["no-prev-kv"]),
         LOST_LEASES: Value(figures.lost_leases),
         "repeated writes": Value(repeated_writes),
-        "writes repeated during the fault": Value(repeated_during_fault),
+        EARLY_REPEATS: Value(repeated_during_fault),
     }
 
 
@@ -84,13 +85,21 @@ def is_worse(measure: str, ours: Value, other: Value) -> bool:
         return ours.amount / ours.out_of - other.amount / other.out_of > STANDARD_ERRORS * standard_error
     if measure in (WATCH_LAG, QUIET_WATCH_LAG):
         return ours.amount > LAG_FACTOR * other.amount + LAG_MARGIN_SECONDS
-    return ours.amount > 2 * other.amount
+    # On any system, the write that is under way when a disk hangs is applied without a response.
+    return ours.amount > 2 * other.amount + (1 if measure == EARLY_REPEATS else 0)
+
+
+def is_comparable(measure: str, ours: Mapping[str, Value], other: Mapping[str, Value]) -> bool:
+    """A watch that has died shows no lag, and is worse than a late one."""
+    if measure in (WATCH_LAG, QUIET_WATCH_LAG) and other.get(DEAD_WATCHES, Value(0)) > ours.get(DEAD_WATCHES, Value(0)):
+        return False
+    return measure in other
 
 
 def deficits(run: Run) -> set[Deficit]:
     found = {Deficit(client, measure, system)
              for system in run.keys() - {OURS} for client, values in run[OURS].items() for measure, value in values.items()
-             if measure in run[system][client] and is_worse(measure, value, run[system][client][measure])}
+             if is_comparable(measure, values, run[system][client]) and is_worse(measure, value, run[system][client][measure])}
     # Where both systems lose leases, it is chance whose they are.
     return {deficit for deficit in found if deficit.measure != LOST_LEASES or lost_leases(run[OURS]) > lost_leases(run[deficit.against])}
 

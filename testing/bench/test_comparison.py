@@ -3,6 +3,8 @@ import unittest
 
 from client_log import ClientLog, repeated_writes
 from comparison import (
+    DEAD_WATCHES,
+    EARLY_REPEATS,
     ETCD,
     OURS,
     QUIET_WATCH_LAG,
@@ -84,6 +86,14 @@ class VerdictTest(unittest.TestCase):
         self.assertEqual(next_systems(DRAW, [run(QUIET_WATCH_LAG, ours=10, etcd=10, release=0)]), [])
         self.assertEqual(losses(DRAW, 2 * [run(QUIET_WATCH_LAG, ours=10, etcd=0, release=0)]), [Deficit("client", QUIET_WATCH_LAG, ETCD)])
         self.assertEqual(losses(DRAW, 2 * [run(WATCH_LAG, ours=10, etcd=10, release=0)]), [Deficit("client", WATCH_LAG, RELEASE)])
+
+    def test_a_late_watch_does_not_lose_against_a_dead_one(self):
+        late = {"client": {WATCH_LAG: Value(10), DEAD_WATCHES: Value(0)}}
+        for dead, expected in ((1, set()), (0, {Deficit("client", WATCH_LAG, RELEASE)})):
+            self.assertEqual(deficits({OURS: late, RELEASE: {"client": {WATCH_LAG: Value(0), DEAD_WATCHES: Value(dead)}}}), expected)
+
+    def test_one_write_may_be_under_way_when_a_disk_hangs(self):
+        self.assertEqual([is_worse(EARLY_REPEATS, Value(ours), Value(0)) for ours in (1, 2)], [False, True])
 
     def test_a_mixed_cluster_and_the_smallest_quota_lose_only_against_the_release(self):
         def with_quota(percent):
