@@ -131,8 +131,11 @@ public final class ClientGateway {
           inbound.tick();
           health.tick();
           api.redirects()
-              .tick(() ->
-                  inbound.connectionLimit().openConnections().forEach(ConnectionDrain::start));
+              .tick(evenIfIdle ->
+                  inbound
+                      .connectionLimit()
+                      .openConnections()
+                      .forEach(connection -> ConnectionDrain.start(connection, evenIfIdle)));
         };
     ticks =
         loops

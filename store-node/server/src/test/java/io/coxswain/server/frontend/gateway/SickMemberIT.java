@@ -54,6 +54,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -346,6 +347,31 @@ class SickMemberIT {
     assertThat(watch.read()).as("a watch of an unknown client").matches(WatchResponse::getCreated);
     committed.complete(null);
     assertThat(put.get().hasHeader()).isTrue();
+  }
+
+  @Test
+  void aSlowMemberClosesAnIdleHttpConnectionOnlyWithItsNextResponse() throws Exception {
+    byte[] request =
+        "GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.UTF_8);
+    AtomicLong seconds = new AtomicLong();
+    member.health =
+        Health.newBuilder().setSickness(Sickness.DISK_STALLED).setLeaderWorks(true).build();
+    try (Socket idle = server.connect()) {
+      idle.getOutputStream().write(request);
+      assertThat(idle.getInputStream().read()).isPositive();
+      ManagedChannel witness = connect(server, "grpc-go/1");
+      KVGrpc.newBlockingStub(witness).put(PUT);
+      await(() -> {
+        server.seconds = seconds.addAndGet(5);
+        return witness.getState(false) == ConnectivityState.IDLE;
+      });
+
+      idle.getOutputStream().write(request);
+      assertThat(idle.getInputStream().readAllBytes())
+          .asString(StandardCharsets.UTF_8)
+          .contains("connection: close")
+          .endsWith("ok\n");
+    }
   }
 
   @Test

@@ -22,6 +22,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.Locale;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,8 +84,9 @@ public final class Redirects implements ServerInterceptor {
   /// While the member is sick, redirects stuck calls and periodically drains the connections. Call
   /// it several times a second.
   ///
-  /// @param drainConnections closes all client connections gracefully
-  public void tick(Runnable drainConnections) {
+  /// @param drainConnections closes all client connections gracefully. Its argument says whether to
+  ///     close idle HTTP/1.1 connections at once, which can fail a request.
+  public void tick(Consumer<Boolean> drainConnections) {
     shared.policy().tick(shared.clock().nanoTime());
     Health health = facts.health();
     Drain drain = enabled ? drains.tryStartDrain(health, shared.clock().nanoTime()) : Drain.NONE;
@@ -102,7 +104,8 @@ public final class Redirects implements ServerInterceptor {
               "closing client connections, because this member is sick and the others have a"
                   + " leader");
       drained.increment();
-      drainConnections.run();
+      // A stalled member would fail that request anyway, unless it is only starved.
+      drainConnections.accept(health.getStalled() && health.getSickness() != Sickness.STARVED);
     }
     shared.openCalls().forEach(call -> call.scheduleRedirectCheck(drain));
   }

@@ -80,11 +80,11 @@ public final class Http1 {
     };
   }
 
-  /// Closes an HTTP/1.1 connection between two requests, and ignores any other connection. Call it on the connection's event loop.
-  public static void drain(Channel connection) {
+  /// Closes an HTTP/1.1 connection with its next response or, if `evenIfIdle` is set, between two requests. Ignores any other connection. Call it on the connection's event loop.
+  public static void drain(Channel connection, boolean evenIfIdle) {
     Http1Handler handler = connection.pipeline().get(Http1Handler.class);
     if (handler != null) {
-      handler.drain(connection);
+      handler.drain(connection, evenIfIdle);
     }
   }
 

@@ -59,6 +59,7 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
 
   private boolean hasResponded;
   private boolean draining;
+  private boolean closesWhenIdle;
 
   private static final Duration LINGER = Duration.ofSeconds(1);
 
@@ -177,11 +178,14 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
     var _ = context.executor().schedule(close, LINGER.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /// Closes the connection once it is between requests. A new connection, such as a probe's, still
-  /// gets its first response.
-  void drain(Channel connection) {
+  /// Closes the connection with its next response.
+  ///
+  /// @param evenIfIdle whether to close it as soon as it is between requests. A new connection, such
+  ///     as a probe's, still gets its first response.
+  void drain(Channel connection, boolean evenIfIdle) {
     draining = true;
-    if (hasResponded && current == null && arriving == null) {
+    closesWhenIdle |= evenIfIdle;
+    if (closesWhenIdle && hasResponded && current == null && arriving == null) {
       var _ = connection.close();
     }
   }
@@ -372,7 +376,7 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
       releaseServedBody();
       hasResponded = true;
       if (draining) {
-        drain(context.channel());
+        drain(context.channel(), false);
       }
       context.channel().config().setAutoRead(true);
     }
