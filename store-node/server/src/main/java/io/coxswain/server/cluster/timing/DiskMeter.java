@@ -5,6 +5,7 @@ import io.coxswain.diagnosis.LeaderEligibility;
 import io.coxswain.server.base.world.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Measures the WAL disk: the duration of each fsync, and the age of the oldest entry that waits
@@ -22,8 +23,8 @@ public final class DiskMeter {
 
   private static final long FLOOR_AGE_NANOS_MAX = 5_000_000_000L;
 
-  /// An fsync is overdue after twice the duration of the longest recent one, within these bounds. A disk
-  /// that is steadily slow is then not overdue, and one that stops is noticed early.
+  /// An fsync is overdue after twice the median of the last few, within these bounds. A disk that is
+  /// steadily slow is then not overdue, and one that stops is noticed early, also for the second time.
   private static final long OVERDUE_NANOS_MIN = 100_000_000L;
 
   private static final long OVERDUE_NANOS_MAX = 2_000_000_000L;
@@ -41,8 +42,10 @@ public final class DiskMeter {
 
   private long persistedNanos;
 
-  /// The longest recent fsync, which each later one reduces by a quarter. Written by one thread.
-  private final AtomicLong recentPeakNanos = new AtomicLong();
+  /// The durations of the last fsyncs, in a ring. Guarded by its own monitor.
+  private final long[] lastSyncNanos = new long[SYNCS_MIN];
+
+  private int nextSync;
 
   /// Tracks the fastest recent fsync. Its monitor also guards `syncedNanos`.
   private final WindowedMinimum floor = new WindowedMinimum(FLOOR_SECONDS);
@@ -73,7 +76,10 @@ public final class DiskMeter {
 
   /// Records the duration of a completed fsync.
   public void recordFsync(long nanos) {
-    recentPeakNanos.set(Math.max(nanos, recentPeakNanos.get() / 4 * 3));
+    synchronized (lastSyncNanos) {
+      lastSyncNanos[nextSync] = nanos;
+      nextSync = (nextSync + 1) % lastSyncNanos.length;
+    }
     syncs.record(nanos);
     lastMinute.record(nanos);
     sinceSettling.record(nanos);
@@ -126,9 +132,17 @@ public final class DiskMeter {
 
   /// Whether batches wait, and the disk has completed none for unusually long.
   public boolean isOverdue() {
-    long limit = Math.clamp(2 * recentPeakNanos.get(), OVERDUE_NANOS_MIN, OVERDUE_NANOS_MAX);
+    long stalledNanos;
     synchronized (waiting) {
-      return oldestUnsyncedNanos() > limit && clock.nanoTime() - persistedNanos > limit;
+      stalledNanos = Math.min(oldestUnsyncedNanos(), clock.nanoTime() - persistedNanos);
+    }
+    return stalledNanos > OVERDUE_NANOS_MIN
+        && stalledNanos > Math.min(2 * medianOfLastSyncsNanos(), OVERDUE_NANOS_MAX);
+  }
+
+  private long medianOfLastSyncsNanos() {
+    synchronized (lastSyncNanos) {
+      return Arrays.stream(lastSyncNanos).sorted().toArray()[lastSyncNanos.length / 2];
     }
   }
 
