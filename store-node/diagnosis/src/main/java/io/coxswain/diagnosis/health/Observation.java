@@ -21,7 +21,7 @@ public record Observation(
   /// @param ageMillis how long the oldest missing entry has been due
   /// @param spanMillis the time between the oldest and the newest missing entry; it grows only while the others make progress
   /// @param stallMillis how long the stage has been behind without any progress
-  /// @param stuck whether it is behind and has made no progress since the previous check
+  /// @param stuck whether it is behind, and has just fallen behind or made no progress since the previous check
   public record Lag(long ageMillis, long spanMillis, long stallMillis, boolean stuck) {
     public static final Lag NONE = new Lag(0, 0, 0, false);
   }

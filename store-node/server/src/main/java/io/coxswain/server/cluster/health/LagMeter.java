@@ -17,7 +17,9 @@ final class LagMeter {
   private long progressMillis;
 
   Lag update(long targetIndex, long reachedIndex, long nowMillis) {
-    boolean stuck = reachedIndex == lastReached;
+    // Progress from before the lag was known proves nothing. After a cut, for example, a heartbeat
+    // advances the commit index although no entry can arrive yet.
+    boolean stuck = reachedIndex == lastReached || missing.isEmpty();
     if (!stuck || missing.isEmpty()) {
       lastReached = reachedIndex;
       progressMillis = nowMillis;

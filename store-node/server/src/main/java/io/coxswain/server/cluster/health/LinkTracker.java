@@ -30,6 +30,10 @@ final class LinkTracker {
   private long stableChecks;
   private boolean suspect;
 
+  /// The checks for which a silent link that delivers again still counts as silent, unless the
+  /// peer's report arrives. Without it, this member does not know how far it has fallen behind.
+  private int checksAwaitingReport;
+
   /// Whether the link counts as blocked until an MTU probe passes. Normal traffic does not prove
   /// that an MTU mismatch is fixed, because a redialed connection works until the next large entry.
   private boolean blockedByMtu;
@@ -46,6 +50,8 @@ final class LinkTracker {
   /// @param paused whether this process was paused, and so cannot tell if the link was stable
   boolean recordActivity(PeerActivityRecorder.PeerActivity activity, boolean paused) {
     everHeard |= activity.control();
+    checksAwaitingReport =
+        controlSilence >= BROKEN_CHECKS ? LATE_CHECKS : Math.max(0, checksAwaitingReport - 1);
     controlSilence = activity.control() ? 0 : controlSilence + 1;
     appendSilence = activity.append() ? 0 : appendSilence + 1;
     reportAge = activity.report().isPresent() ? 0 : reportAge + 1;
@@ -85,7 +91,7 @@ final class LinkTracker {
   }
 
   private State state() {
-    if (controlSilence >= BROKEN_CHECKS) {
+    if (controlSilence >= BROKEN_CHECKS || (checksAwaitingReport > 0 && report.isEmpty())) {
       return State.SILENT;
     }
     if (isAppendConnectionBlocked() || blockedByMtu) {
