@@ -7,6 +7,7 @@ import io.coxswain.server.frontend.api.redirect.DrainSchedule.Drain;
 import io.coxswain.server.statemachine.contract.MemberFacts;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.SequencedMap;
 
 /// Decides which calls a sick member rejects, so that their clients retry on another member.
@@ -67,6 +68,11 @@ final class RedirectPolicy {
   private final RecoveryWindow recovery;
   private final SequencedMap<String, Connection> connections = new LinkedHashMap<>();
 
+  /// The connections that the last drain has closed, for as long as their retries can arrive.
+  private List<Connection> drained = List.of();
+
+  private long drainedAtNanos;
+
   private final class Connection {
     final Offer offer;
     final RejectedAttempts rejected;
@@ -107,6 +113,7 @@ final class RedirectPolicy {
       connections.values().forEach(connection -> connection.rejected.forgetOld(nowNanos));
     } else {
       connections.clear();
+      drained = List.of();
     }
   }
 
@@ -164,7 +171,10 @@ final class RedirectPolicy {
             attempt, facts.health().getSickness() == Sickness.STARVED, nowNanos);
     Verdict verdict;
     if (call.isRetriedOnce()
-        && (series.isRetry() || mayBeLastAttempt(call) || !connection.rejected.hasRoom(nowNanos))) {
+        && (series.isRetry()
+            || mayBeLastAttempt(call)
+            || wasRefusedOnDrainedConnection(attempt, nowNanos)
+            || !connection.rejected.hasRoom(nowNanos))) {
       verdict = Verdict.READMIT;
     } else if (facts.health().getStalled()) {
       verdict = decideWhileStalled(attempt, series, connection, nowNanos);
@@ -172,6 +182,19 @@ final class RedirectPolicy {
       verdict = decideWhileSlow(attempt, series, connection.offer, nowNanos);
     }
     return new Decision(verdict, series);
+  }
+
+  /// Records that the connections are being closed, so that retries may arrive on new ones.
+  synchronized void onDrain(long nowNanos) {
+    drained = List.copyOf(connections.values());
+    drainedAtNanos = nowNanos;
+  }
+
+  private boolean wasRefusedOnDrainedConnection(Attempt attempt, long nowNanos) {
+    if (nowNanos - drainedAtNanos > GRACE.toNanos()) {
+      drained = List.of();
+    }
+    return drained.stream().anyMatch(old -> old.rejected.hasJustRefused(attempt, nowNanos));
   }
 
   private static Verdict decideWhileSlow(

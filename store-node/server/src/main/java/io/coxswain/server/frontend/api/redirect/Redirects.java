@@ -104,6 +104,7 @@ public final class Redirects implements ServerInterceptor {
               "closing client connections, because this member is sick and the others have a"
                   + " leader");
       drained.increment();
+      shared.policy().onDrain(shared.clock().nanoTime());
       // A stalled member would fail that request anyway, unless it is only starved.
       drainConnections.accept(health.getStalled() && health.getSickness() != Sickness.STARVED);
     }

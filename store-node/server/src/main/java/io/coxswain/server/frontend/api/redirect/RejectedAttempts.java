@@ -83,7 +83,10 @@ final class RejectedAttempts {
       if (rejections.size() >= capacity.getAsInt()) {
         giveUpOn(rejections.removeFirst(), nowNanos);
       }
-      rejections.add(new Rejection(attempt, series, nowNanos));
+      // The time for which a first attempt has waited does not show that its client keeps
+      // returning.
+      Series kept = series.returns() == 0 ? Series.startingWith(attempt.call(), nowNanos) : series;
+      rejections.add(new Rejection(attempt, kept, nowNanos));
     }
   }
 
@@ -118,6 +121,14 @@ final class RejectedAttempts {
       rejections.remove(rejection);
     }
     return series;
+  }
+
+  /// Whether an attempt on another connection may be the retry of one that was just refused here.
+  boolean hasJustRefused(Attempt attempt, long nowNanos) {
+    return rejections.stream()
+        .anyMatch(rejection ->
+            nowNanos - rejection.atNanos <= REFUSAL_RETRY_NANOS
+                && mayRetry(attempt, rejection, false, nowNanos));
   }
 
   private void recordOverlap(Attempt attempt, long nowNanos) {

@@ -7,7 +7,7 @@ import java.time.Duration;
 /// An application that repeats a request without a deadline looks like a client that retries it.
 /// Only the pace tells them apart, so a series also records since when it has had a retry's pace.
 ///
-/// @param firstTimeoutNanos the timeout of the first attempt, or 0
+/// @param firstTimeoutNanos the time until the deadline when the series began, or 0
 /// @param returns the number of attempts after the first
 /// @param isRetry whether the current attempt has arrived at a retry's pace
 /// @param steadyNanos since when every attempt has done so
@@ -35,7 +35,8 @@ record Series(
   private static final int OTHER_MEMBERS = 4;
 
   static Series startingWith(Attempt.Call call, long nowNanos) {
-    return new Series(nowNanos, call.timeoutNanos(), 0, false, nowNanos, 0, 0);
+    long remaining = call.hasDeadline() ? Math.max(1, call.deadlineNanos() - nowNanos) : 0;
+    return new Series(nowNanos, remaining, 0, false, nowNanos, 0, 0);
   }
 
   /// Continues the series with an attempt that has arrived `gapNanos` after the rejection, and

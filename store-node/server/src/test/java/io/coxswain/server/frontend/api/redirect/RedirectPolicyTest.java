@@ -14,6 +14,7 @@ import io.coxswain.server.frontend.api.redirect.DrainSchedule.Drain;
 import io.coxswain.server.frontend.api.redirect.RedirectPolicy.Decision;
 import io.coxswain.server.frontend.api.redirect.RedirectPolicy.Verdict;
 import io.coxswain.server.limits.memory.CallOrigin;
+import io.coxswain.server.limits.memory.Holder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -171,6 +172,36 @@ class RedirectPolicyTest {
     repeat(i -> attempt(ClientKind.JAVA, CallKind.READ, false, i));
     assertThat(repeat(_ -> attempt(ClientKind.JAVA, CallKind.WRITE, false, 2)))
         .startsWith(REJECT, REJECT);
+  }
+
+  @Test
+  void theRetryOfARefusedCallIsServedOnTheConnectionThatReplacesADrainedOne() {
+    now += Duration.ofMinutes(1).toNanos();
+    assertThat(decide(go(CallKind.STREAMED_READ, false, 1))).isEqualTo(REJECT);
+    policy.onDrain(now);
+
+    Attempt.Call call =
+        new Attempt.Call(
+            ClientKind.GO,
+            CallKind.STREAMED_READ,
+            false,
+            new CallOrigin(Holder.ANONYMOUS, "", Holder.ANONYMOUS),
+            now,
+            0);
+    assertThat(decide(new Attempt(call, call.kind(), 1))).isEqualTo(READMIT);
+    assertThat(decide(new Attempt(call, call.kind(), 2))).isEqualTo(REJECT);
+  }
+
+  @Test
+  void aReadThatWaitedBeforeItsFirstRejectionIsNotServedForOneReturn() {
+    slowDown(Sickness.DISK_STALLED);
+    Attempt waiting = go(CallKind.READ, false, 1);
+    Series series = Series.startingWith(waiting.call(), now);
+    now += Duration.ofSeconds(1).toNanos();
+    policy.onRejected(waiting, series, now);
+    now += Duration.ofMillis(25).toNanos();
+
+    assertThat(decide(go(CallKind.READ, false, 1))).isEqualTo(REJECT);
   }
 
   @Test
