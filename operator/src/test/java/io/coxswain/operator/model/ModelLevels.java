@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The feature levels of a [ModelCluster], and the invariants of raising them. A member runs the version in its image's tag; 0.3
-/// supports level 2, 0.7 level 4, and other later versions level 3.
+/// supports level 2, 0.4 level 3, 0.7 level 5, and other later versions level 4.
 public final class ModelLevels {
   static final String TOO_NEW = "exit code 1: the data directory has format 3. [FORMAT_TOO_NEW]";
 
@@ -68,7 +68,10 @@ public final class ModelLevels {
     if (version.startsWith("0.3.")) {
       return 2;
     }
-    return version.matches("0\\.[012]\\..*") ? 1 : version.startsWith("0.7.") ? 4 : 3;
+    if (version.startsWith("0.4.")) {
+      return 3;
+    }
+    return version.matches("0\\.[012]\\..*") ? 1 : version.startsWith("0.7.") ? 5 : 4;
   }
 
   MemberReport.FeatureLevel report(String pod) {

@@ -17,7 +17,11 @@ public record Release(int major, int minor) implements Comparable<Release> {
   /// adds a level. Level 1 maps to 0.2 instead of 0.1, because 0.2 changed the data format without
   /// adding a level.
   private static final Map<Integer, Release> OLDEST_BY_LEVEL =
-      Map.of(1, new Release(0, 2), 2, new Release(0, 3), 3, new Release(0, 4));
+      Map.of(
+          1, new Release(0, 2),
+          2, new Release(0, 3),
+          3, new Release(0, 4),
+          4, new Release(0, 5));
 
   /// Maps each release that may skip minor releases to the newest release that it can upgrade to
   /// directly.

@@ -31,7 +31,7 @@ class VersionGuardTest {
     return scenario.world.decide().text();
   }
 
-  /// A cluster that is bootstrapped on 0.3 has feature level 2, and on a later release level 3.
+  /// A cluster that is bootstrapped on 0.3 has feature level 2, on 0.4 level 3, and on a later release level 4.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -43,19 +43,19 @@ class VersionGuardTest {
           0.3.1      | 0.3.0          | updating
           0.3.0      | 1.0.0          | updating
           0.4.0      | 0.3.0          | feature level 3; set spec.version back to 0.4.0
-          1.0.0      | 0.4.0          | updating
+          1.0.0      | 0.5.0          | updating
           0.1.0      | 0.4.0          | updating
           0.2.0      | 0.4.0          | updating
           0.3.0      | 0.4.0          | updating
           0.3.0      | 0.5.0          | updating
-          0.5.0      | 0.4.0          | updating
-          0.5.0      | 0.3.0          | feature level 3; set spec.version back to 0.5.0
+          0.5.0      | 0.4.0          | feature level 4; set spec.version back to 0.5.0
+          0.5.0      | 0.3.0          | feature level 4; set spec.version back to 0.5.0
           0.2.0      | 0.6.0          | starting with 0.5
           0.4.0      | 0.2.0          | feature level 3; set spec.version back to 0.4.0
           0.3.0      | 1.1.0          | starting with 0.5
           0.3.0      | 2.0.0          | cannot upgrade
           0.2.0      | 0.1.0          | may not be able to read the data
-          0.6.0      | 0.4.0          | roll back one minor version at a time
+          0.8.0      | 0.6.0          | roll back one minor version at a time
           0.3.0      | 0.2.0          | feature level 2; set spec.version back to 0.3.0
           """)
   void versionsAreChecked(String from, String to, String response) {
@@ -160,7 +160,7 @@ class VersionGuardTest {
   @Test
   void aLevelThatThisOperatorDoesNotKnowRulesOutTheRollback() {
     UpgradeScenario scenario = new UpgradeScenario("0.7.0");
-    assertThat(scenario.cluster.levels.level).isEqualTo(4);
+    assertThat(scenario.cluster.levels.level).isEqualTo(5);
     assertThat(responseTo(scenario, "0.6.0")).contains("may not be able to read the data");
   }
 
@@ -175,17 +175,19 @@ class VersionGuardTest {
     assertThat(responseTo(scenario, "0.6.0")).contains("cannot upgrade from 0.2 to 0.6.0");
   }
 
-  @Test
-  void anUpgradeFromLevelTwoIsRolledBackUntilLevelThree() {
-    UpgradeScenario scenario = new UpgradeScenario("0.3.0");
-    List.of("0.4.0", "0.3.0").forEach(scenario::rollOut);
-    assertThat(scenario.cluster.pods.values()).allMatch(pod -> pod.image().endsWith(":0.3.0"));
+  @ParameterizedTest
+  @CsvSource({"0.3.0, 0.4.0, 2", "0.4.0, 0.5.0, 3"})
+  void anUpgradeIsRolledBackUntilTheNextLevel(String from, String to, int level) {
+    UpgradeScenario scenario = new UpgradeScenario(from);
+    List.of(to, from).forEach(scenario::rollOut);
+    assertThat(scenario.cluster.pods.values()).allMatch(pod -> pod.image().endsWith(":" + from));
 
-    scenario.rollOut("0.4.0");
-    assertThat(scenario.cluster.levels.level).isEqualTo(2);
+    scenario.rollOut(to);
+    assertThat(scenario.cluster.levels.level).isEqualTo(level);
     scenario.after(Duration.ofHours(24));
 
-    assertThat(responseTo(scenario, "0.3.0")).contains("feature level 3; set spec.version back");
+    assertThat(responseTo(scenario, from))
+        .contains("feature level %d; set spec.version back".formatted(level + 1));
     assertThat(scenario.world.acts.crimes()).isEmpty();
   }
 

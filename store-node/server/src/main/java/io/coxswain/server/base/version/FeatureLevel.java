@@ -13,10 +13,12 @@ public enum FeatureLevel {
   TWO(2, 3),
   /// Release 0.4, in which a quorum recovery starts a new incarnation. A primary or standby also
   /// stores why it was fenced, and whether it has diverged.
-  THREE(3, 4);
+  THREE(3, 4),
+  /// Release 0.5. Decision 052 lists the entries and fields that it adds.
+  FOUR(4, 5);
 
   public static final FeatureLevel LOWEST = ONE;
-  public static final FeatureLevel HIGHEST = THREE;
+  public static final FeatureLevel HIGHEST = FOUR;
 
   private final int number;
   private final int format;
