@@ -206,6 +206,9 @@ final class UserComparison {
     List<String> roles = wantedRoles(user);
     addLoginChanges(login, roles, changes);
     deleteUnusedMarkers(user, login, changes);
+    unfinishedUsernames(user.name())
+        .filter(name -> !name.equals(login.username()))
+        .forEach(name -> changes.add(new AuthChange.DeleteUser(name)));
     boolean replaced = !view.now().isBefore(login.since().plus(GRACE));
     usernames(store, user.name())
         .filter(earlier -> !earlier.equals(login.username()))
@@ -322,9 +325,18 @@ final class UserComparison {
         .sorted();
   }
 
+  /// The generated usernames that have no role yet. An operator that crashes between creating such
+  /// a user and granting its role also loses the password, so nobody can use the user.
+  private Stream<String> unfinishedUsernames(String user) {
+    return store.users().keySet().stream()
+        .filter(name -> Credentials.isUsernameFor(user, name) && rolesOf(name).isEmpty())
+        .sorted();
+  }
+
   private void planRemoval(String user) {
     List<AuthChange> changes = new ArrayList<>();
-    usernames(store, user).forEach(name -> changes.add(new AuthChange.DeleteUser(name)));
+    Stream.concat(usernames(store, user), unfinishedUsernames(user))
+        .forEach(name -> changes.add(new AuthChange.DeleteUser(name)));
     AuthState.User operator = store.users().get(UserSpec.ROOT);
     if (user.equals(UserSpec.ROOT)
         && operator != null

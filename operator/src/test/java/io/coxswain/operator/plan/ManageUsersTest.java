@@ -109,6 +109,24 @@ class ManageUsersTest {
         .noneMatch(name -> name.startsWith("ann"));
   }
 
+  @Test
+  void deletesUsersThatACrashedOperatorLeftWithoutARole() {
+    cluster.auth = new AuthSpec(null, List.of(ModelUsers.HUMAN));
+    end();
+    change(new AuthChange.AddUser("ann-20200101000000", Optional.of("lost")));
+    change(new AuthChange.AddUser("bob-20200101000000", Optional.of("made by a person")));
+    end();
+    assertThat(cluster.users.state().users()).doesNotContainKey("ann-20200101000000");
+    assertThat(mayLogIn(secret("config-user-ann"))).isTrue();
+
+    change(new AuthChange.AddUser("ann-20200101000001", Optional.of("lost")));
+    cluster.auth = new AuthSpec(null, List.of());
+    end();
+    assertThat(cluster.users.state().users().keySet())
+        .contains("bob-20200101000000")
+        .noneMatch(name -> name.startsWith("ann"));
+  }
+
   /// It may have rights that the spec knows nothing of, and a password that somebody uses.
   @Test
   void aNameThatSomebodyElseHasIsLeftAlone() {
