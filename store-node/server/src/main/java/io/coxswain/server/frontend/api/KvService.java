@@ -216,10 +216,15 @@ final class KvService extends KVGrpc.KVImplBase {
   /// that replicates from another one would return stale data. The role is checked after the wait,
   /// when this member has applied any committed promotion, so that reads succeed on every member as
   /// soon as the promotion commits.
+  ///
+  /// A call that has ended during the wait reads nothing. A stalled member collects every attempt of
+  /// its clients, and would run them all when it recovers.
   private CompletableFuture<Void> awaitReadIndex(Message request) {
+    ChunkedCall<?, ?> call = ChunkedResponses.current();
     return reads
         .awaitReadIndex()
         .thenRun(() -> {
+          RequestFailed.rejectIf(call.hasEnded(), WireError.TIMEOUT);
           ClusterRole role = facts.role();
           if (!role.isPrimary() && !ReadProbe.REQUEST.equals(request)) {
             role.requirePrimary();

@@ -1,6 +1,7 @@
 package io.coxswain.server.statemachine.auth;
 
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,9 +15,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Source: etcd `server/auth/simple_token.go`.
 public final class SimpleTokens {
-  /// The maximum number of tokens per user. Some scripts log in for every request, and every member
-  /// would otherwise keep all those tokens for minutes.
-  static final int PER_USER_MAX = 1000;
+  /// Beyond this number of tokens, which take about 4 MiB, a login evicts some. Some scripts log in
+  /// for every request, and every member would otherwise keep all those tokens for minutes.
+  static final int TOTAL_MAX = 20_000;
+
+  /// A user with no more than this number of tokens loses none, whatever other users do.
+  static final int PER_USER_GUARANTEED = 1000;
 
   private final Map<String, Token> tokens = new ConcurrentHashMap<>();
 
@@ -35,14 +39,32 @@ public final class SimpleTokens {
     }
   }
 
-  /// Adds a token, and evicts the user's oldest token if the limit is exceeded.
+  /// Adds a token, and evicts others of that user if there are too many.
   synchronized void add(String token, String user) {
     Deque<String> all = byUser.computeIfAbsent(user, _ -> new ArrayDeque<>());
+    if (tokens.size() >= TOTAL_MAX && all.size() >= PER_USER_GUARANTEED) {
+      evictFrom(all);
+    }
     all.add(token);
     tokens.put(token, new Token(user));
-    if (all.size() > PER_USER_MAX) {
-      tokens.remove(all.remove());
-    }
+  }
+
+  /// Evicts the least recently used tenth of the tokens, so that sorting is rare. Their age does not
+  /// count, because many clients log in only once and fail permanently when their token is gone.
+  private void evictFrom(Deque<String> all) {
+    record LastUse(String token, long nanos) {}
+    all.stream()
+        .map(token -> new LastUse(token, lastUseNanos(token)))
+        .sorted(Comparator.comparingLong(LastUse::nanos))
+        .limit(all.size() / 10)
+        .forEach(idle -> tokens.remove(idle.token()));
+    all.removeIf(token -> !tokens.containsKey(token));
+  }
+
+  private long lastUseNanos(String name) {
+    Token token = tokens.get(name);
+    Long used = token == null ? null : token.usedNanos;
+    return used == null ? Long.MAX_VALUE : used;
   }
 
   /// Invalidates all tokens of a user.

@@ -214,6 +214,18 @@ class KvServiceTest {
   }
 
   @Test
+  void aRangeThatEndsDuringTheReadRoundReadsNothing() {
+    CompletableFuture<Void> round = new CompletableFuture<>();
+    server.member.readable = round;
+    Caught<RangeRequest, RangeResponse> answer = Caught.all();
+    kv.range(RangeRequest.newBuilder().setKey(KEY).build(), answer);
+    answer.cancel();
+    round.complete(null);
+    server.runLoop();
+    assertThat(server.member.queries).isEmpty();
+  }
+
+  @Test
   void aTransactionThatOnlyReadsNeedsNoLogButARound() {
     server.member.put("k", "old");
     CompletableFuture<Void> round = new CompletableFuture<>();

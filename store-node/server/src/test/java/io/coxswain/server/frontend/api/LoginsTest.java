@@ -63,6 +63,22 @@ class LoginsTest {
   }
 
   @Test
+  void aCancelledCallGetsNoTokenEvenIfItsPasswordIsCached() {
+    server.member.applying = _ -> new CompletableFuture<>();
+    logIn("ann", "ann");
+    server.runLoop();
+    server.member.readable = new CompletableFuture<>();
+    try (Context.CancellableContext call = Context.ROOT.withCancellation()) {
+      call.run(() -> logIn("ann", "ann"));
+    }
+
+    server.member.readable.complete(null);
+    server.runLoop();
+
+    assertThat(server.member.proposed).hasSize(1);
+  }
+
+  @Test
   void validLoginsWaitInTheirUsersShareOfTheLog() {
     server.member.applying = _ -> new CompletableFuture<>();
     for (int i = 0; i < 2000; i++) {

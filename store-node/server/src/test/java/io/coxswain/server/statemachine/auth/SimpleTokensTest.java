@@ -20,17 +20,33 @@ class SimpleTokensTest {
     assertThat(tokens.findAndRenew("a.1", 3 * TTL + 1)).isEmpty();
   }
 
-  /// Whoever logs in for every request takes his own tokens away, and nobody else's.
   @Test
-  void aUserHasSoManyAndNoMore() {
+  void aFloodOfLoginsEvictsOnlyThatUsersOldestTokens() {
     tokens.add("b.1", "bob");
-    for (int i = 0; i <= SimpleTokens.PER_USER_MAX; i++) {
+    for (int i = 0; i < SimpleTokens.TOTAL_MAX; i++) {
       tokens.add("a." + i, "ann");
     }
+    tokens.add("b.2", "bob");
+
     assertThat(tokens.findAndRenew("a.0", 0)).isEmpty();
-    assertThat(tokens.findAndRenew("a.1", 0)).contains("ann");
-    assertThat(tokens.findAndRenew("a." + SimpleTokens.PER_USER_MAX, 0)).contains("ann");
+    assertThat(tokens.findAndRenew("a." + SimpleTokens.TOTAL_MAX / 2, 0)).contains("ann");
     assertThat(tokens.findAndRenew("b.1", 0)).contains("bob");
+    assertThat(tokens.findAndRenew("b.2", 0)).contains("bob");
+  }
+
+  @Test
+  void aTokenInUseOutlastsAnyNumberOfLogins() {
+    tokens.add("service", "ann");
+    for (int i = 0; i < 5 * SimpleTokens.TOTAL_MAX; i++) {
+      tokens.add("script." + i, "ann");
+      assertThat(tokens.findAndRenew("script." + i, i)).contains("ann");
+      if (i % (SimpleTokens.TOTAL_MAX / 4) == 0) {
+        assertThat(tokens.findAndRenew("service", i)).contains("ann");
+      }
+    }
+
+    assertThat(tokens.findAndRenew("service", 0)).contains("ann");
+    assertThat(tokens.findAndRenew("script.0", 0)).isEmpty();
   }
 
   @Test

@@ -90,6 +90,8 @@ public final class Logins {
         })
         .thenCompose(matches -> {
           RequestFailed.rejectIf(!matches, WireError.AUTH_FAILED);
+          // Nobody would receive the token, and every member would have to keep it.
+          RequestFailed.rejectIf(call.context().isCancelled(), WireError.TIMEOUT);
           return authentication.tokens().issueToken(user, proposals);
         });
   }

@@ -98,7 +98,7 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   }
 
   /// Whether the client has read the whole response or has disconnected.
-  boolean hasEnded() {
+  public boolean hasEnded() {
     return ended;
   }
 
