@@ -14,6 +14,7 @@ SYSTEMS = (ETCD, RELEASE, OURS)
 RUNS_MAX, RUNS_FOR_A_LOSS = 3, 2
 STANDARD_ERRORS = 3
 LAG_FACTOR, LAG_MARGIN_SECONDS = 1.5, 4
+LEASE_LOTTERY_SECONDS = 6  # The leases last 10 s, and are renewed after a third of that.
 REQUESTS = {"put": "failed puts", "get": "failed reads", "stream": "failed RangeStream reads"}
 WATCH_LAG, QUIET_WATCH_LAG = "watch lag, s", "lag of quiet watches without progress, s"
 DEAD_WATCHES, EARLY_REPEATS = "ended or silent watches", "writes repeated during the fault"
@@ -108,9 +109,14 @@ def intention(draw: Draw, deficit: Deficit) -> str | None:
     return next((reason for reason, covers in INTENDED.items() if covers(draw, deficit)), None)
 
 
+def is_left_to_chance(draw: Draw, deficit: Deficit) -> bool:
+    """On any system, a lease outlasts a long pause of its member only if it was renewed just before."""
+    return deficit.measure == LOST_LEASES and draw.fault.kind == "pause" and draw.fault.episodes[0].seconds >= LEASE_LOTTERY_SECONDS
+
+
 def unintended(draw: Draw, runs: Sequence[Run]) -> collections.Counter[Deficit]:
     """The number of runs in which each deficit appeared."""
-    return collections.Counter(deficit for run in runs for deficit in deficits(run) if not intention(draw, deficit))
+    return collections.Counter(deficit for run in runs for deficit in deficits(run) if not intention(draw, deficit) and not is_left_to_chance(draw, deficit))
 
 
 def losses(draw: Draw, runs: Sequence[Run]) -> list[Deficit]:

@@ -82,6 +82,11 @@ class VerdictTest(unittest.TestCase):
         self.assertEqual(deficits({OURS: leases(1, 0), ETCD: leases(0, 1)}), set())
         self.assertEqual(deficits({OURS: leases(1, 1), ETCD: leases(0, 1)}), {Deficit("first", LEASES, ETCD)})
 
+    def test_leases_count_only_in_a_pause_that_they_all_can_outlast(self):
+        for seconds, count in ((4, 1), (8, 0)):
+            paused = dataclasses.replace(DRAW, fault=Fault("pause", None, "steady", (Episode(0, seconds, (1,)),), None))
+            self.assertEqual(len(losses(paused, 2 * [run(ours=1, etcd=0)])), count)
+
     def test_a_quiet_watcher_may_lag_behind_the_release_but_not_behind_etcd(self):
         self.assertEqual(next_systems(DRAW, [run(QUIET_WATCH_LAG, ours=10, etcd=10, release=0)]), [])
         self.assertEqual(losses(DRAW, 2 * [run(QUIET_WATCH_LAG, ours=10, etcd=0, release=0)]), [Deficit("client", QUIET_WATCH_LAG, ETCD)])
