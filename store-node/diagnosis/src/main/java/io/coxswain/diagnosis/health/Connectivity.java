@@ -130,18 +130,18 @@ public record Connectivity(
 
   /// Whether a quorum of other voters reports less than half of this member's pauses.
   ///
-  /// A member that is starved already also counts voters without a fresh report, because it reads
-  /// its sockets late.
+  /// A voter without a fresh report counts too, because a starved member cannot keep up with the
+  /// messages of a healthy one. Voters that are starved as well send little, so their reports are read.
   boolean isPausedFarMoreThanQuorum() {
-    HealthReport own = reportOf(self);
-    return isQuorum(
-        otherVoters().stream()
-            .map(this::reportOf)
-            .filter(report ->
-                report.hasPausedPercent()
-                    ? 2 * report.getPausedPercent() < own.getPausedPercent()
-                    : own.getSickness() == Sickness.STARVED)
-            .count());
+    int own = reportOf(self).getPausedPercent();
+    int calm = 0;
+    for (long voter : voters) {
+      HealthReport report = reports.get(voter);
+      if (report == null || (report.hasPausedPercent() && 2 * report.getPausedPercent() < own)) {
+        calm++;
+      }
+    }
+    return isQuorum(calm);
   }
 
   /// The highest revision that any report names as compacted.

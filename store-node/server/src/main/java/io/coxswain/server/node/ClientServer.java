@@ -5,6 +5,7 @@ import io.coxswain.server.base.metrics.Metrics;
 import io.coxswain.server.base.tls.TlsContexts;
 import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.base.world.Randomness;
+import io.coxswain.server.cluster.health.ClientConnections;
 import io.coxswain.server.frontend.api.ClientApi;
 import io.coxswain.server.frontend.api.backend.ApiBackend;
 import io.coxswain.server.frontend.gateway.ClientGateway;
@@ -18,13 +19,15 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Owns the client ports and the API that serves them.
-final class ClientServer {
+final class ClientServer implements ClientConnections {
   private static final Logger LOG = LoggerFactory.getLogger(ClientServer.class);
 
   private final ClientGateway gateway;
@@ -120,9 +123,19 @@ final class ClientServer {
     }
   }
 
-  /// See [NettyLoops#probe()].
-  CompletableFuture<Void> probeLoops() {
+  @Override
+  public CompletableFuture<Void> probeLoops() {
     return loops.probe();
+  }
+
+  @Override
+  public Map<String, Integer> countByHost() {
+    return gateway.goClientHosts().countConnections();
+  }
+
+  @Override
+  public void evict(Set<String> hosts, boolean reset) {
+    gateway.goClientHosts().evict(hosts, reset);
   }
 
   /// Stops accepting connections and waits up to `grace` for in-flight calls.

@@ -199,7 +199,7 @@ final class LaneFactory {
             outside.peers().healthLinks(),
             outside.peers().deadlines(),
             outside.meters().pauses(),
-            outside.clientLoopProbe()),
+            outside.clients()),
         recovered.raft().status(),
         environment.clock());
   }

@@ -15,6 +15,7 @@ import io.coxswain.server.cluster.consensus.RequestProposer;
 import io.coxswain.server.cluster.consensus.UnappliedRevocations;
 import io.coxswain.server.cluster.forward.LeaderCalls;
 import io.coxswain.server.cluster.forward.LeaseForwarding;
+import io.coxswain.server.cluster.health.ClientConnections;
 import io.coxswain.server.cluster.health.HealthMonitor;
 import io.coxswain.server.cluster.monitor.ClusterMonitor;
 import io.coxswain.server.cluster.monitor.CorruptionChecker;
@@ -38,7 +39,6 @@ import io.coxswain.server.statemachine.watch.WatchLane;
 import io.coxswain.server.storage.wal.LogWriter;
 import io.coxswain.server.storage.wal.WriteAheadLog;
 import java.io.IOException;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /// Wires up all lanes of a member, without its sockets. Production runs the lanes on threads, and
@@ -62,7 +62,7 @@ public final class MemberCore {
   /// @param applied notified of every applied group of entries
   /// @param work notified of the state machine's work
   /// @param endStreamsThatRequireLeader see `ClientApi`
-  /// @param clientLoopProbe see [HealthMonitor.Context]
+  /// @param clients see [HealthMonitor.Context]
   /// @param onRemoved called when this member has been removed from the cluster
   public record CoreDependencies(
       PeerLinks peers,
@@ -71,7 +71,7 @@ public final class MemberCore {
       ApplyObserver applied,
       WorkObserver work,
       Runnable endStreamsThatRequireLeader,
-      Supplier<CompletableFuture<?>> clientLoopProbe,
+      Supplier<ClientConnections> clients,
       Runnable onRemoved) {}
 
   /// The components of a running member that its client and peer servers use.

@@ -34,6 +34,7 @@ import io.coxswain.server.cluster.consensus.ConsensusEvent;
 import io.coxswain.server.cluster.consensus.LeadershipRequests;
 import io.coxswain.server.cluster.discovery.Discovery;
 import io.coxswain.server.cluster.discovery.SrvDiscovery;
+import io.coxswain.server.cluster.health.ClientConnections;
 import io.coxswain.server.cluster.monitor.InitialCorruptionCheck;
 import io.coxswain.server.cluster.peer.LinkFigures;
 import io.coxswain.server.cluster.peer.PeerTransport;
@@ -44,6 +45,7 @@ import io.coxswain.server.cluster.timing.Deadlines;
 import io.coxswain.server.frontend.admin.PeerAdmin;
 import io.coxswain.server.frontend.api.backend.ApiBackend;
 import io.coxswain.server.frontend.gateway.NettyLoops;
+import io.coxswain.server.frontend.gateway.limits.ClientConnection;
 import io.coxswain.server.limits.memory.Ledger;
 import io.coxswain.server.limits.memory.Share;
 import io.coxswain.server.limits.pacing.Pacer;
@@ -60,6 +62,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -136,6 +139,7 @@ public final class StoreNode {
     Path dataDir = Path.of(config.dataDir());
     ThreadLanes.UncaughtFailure fatal = (_, failure) -> onFailure.accept(failure);
     ProcessWorld world = ProcessWorld.openScratch(dataDir, fatal, resources);
+    StoreNode node;
     try {
       if (preregistered) {
         NewCluster cluster =
@@ -145,13 +149,13 @@ public final class StoreNode {
             .log()
             .close();
       }
-      return start(world, dataDir, config, fatal, () -> {})
-          .core
-          .monitor()
-          .whenAttributesPublished();
+      node = start(world, dataDir, config, fatal, () -> {});
     } finally {
       resources.onClose(world.lanes());
     }
+    // End the connections as a starved member does, which has no CPU to load that code.
+    resources.onClose(() -> node.clients.evict(Set.of(ClientConnection.LOCAL_HOST), true));
+    return node.core.monitor().whenAttributesPublished();
   }
 
   private static StoreNode start(
@@ -268,7 +272,7 @@ public final class StoreNode {
         world.memberMetrics().workObserver(clock),
         // The no-leader timeout can expire before the client server has been created.
         () -> clients.ifPresent(ClientServer::endStreamsThatRequireLeader),
-        () -> clients.find().map(ClientServer::probeLoops).orElseGet(CompletableFuture::allOf),
+        () -> clients.find().map(ClientConnections.class::cast).orElse(ClientConnections.NONE),
         removed);
   }
 

@@ -13,6 +13,8 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.channel.unix.DomainSocketAddress;
+import io.netty.channel.unix.Socket;
+import io.netty.channel.unix.UnixChannel;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
@@ -60,6 +62,18 @@ public final class Sockets {
   /// socket, because Netty would otherwise log a warning for each connection.
   public static @Nullable Boolean keepAliveOption(SocketAddress address) {
     return address instanceof DomainSocketAddress ? null : Boolean.TRUE;
+  }
+
+  /// Ends a connection in both directions without waiting for its event loop, which closes the
+  /// channel later. Does nothing without epoll.
+  public static void shutDownFromAnyThread(Channel connection) {
+    if (connection instanceof UnixChannel unix && unix.fd() instanceof Socket socket) {
+      try {
+        socket.shutdown(true, true);
+      } catch (IOException _) {
+        // The connection has already ended.
+      }
+    }
   }
 
   /// Returns the address of a unix socket to listen on. Binding deletes any file at that path, so

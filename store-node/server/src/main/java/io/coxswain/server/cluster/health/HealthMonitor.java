@@ -39,6 +39,7 @@ public final class HealthMonitor implements Lane<RaftStatus> {
   private final Context member;
   private final Clock clock;
   private final StarvationMeter starvation;
+  private final ClientEviction eviction;
   private final HealthObserver observer;
   private final HealthHistory history;
   private final HealthLeaderTransfers moves;
@@ -53,8 +54,7 @@ public final class HealthMonitor implements Lane<RaftStatus> {
 
   /// The monitor's dependencies.
   ///
-  /// @param clientLoopProbe returns a future that completes when every client event loop has run a
-  ///     task
+  /// @param clients the client side, which is created after this monitor
   public record Context(
       Mailbox<ConsensusEvent> consensus,
       Supplier<List<Member>> members,
@@ -63,7 +63,7 @@ public final class HealthMonitor implements Lane<RaftStatus> {
       HealthLinks network,
       Deadlines deadlines,
       PauseMonitor pauses,
-      Supplier<CompletableFuture<?>> clientLoopProbe) {}
+      Supplier<ClientConnections> clients) {}
 
   /// @param status the Raft status at startup
   public HealthMonitor(
@@ -73,7 +73,9 @@ public final class HealthMonitor implements Lane<RaftStatus> {
     this.status = status;
     this.clock = clock;
     this.starvation =
-        new StarvationMeter(member.pauses()::pausedNanos, member.clientLoopProbe(), clock);
+        new StarvationMeter(
+            member.pauses()::pausedNanos, () -> member.clients().get().probeLoops(), clock);
+    this.eviction = new ClientEviction(member.clients());
     this.observer = new HealthObserver(member, starvation, clock);
     this.history =
         new HealthHistory(
@@ -106,6 +108,7 @@ public final class HealthMonitor implements Lane<RaftStatus> {
       check();
       return;
     }
+    evictIfLoopsAreStuck();
     dueNanos = clock.nanoTime() + intervalNanos();
     CompletableFuture<RaftStatus> response = new CompletableFuture<>();
     var _ = response.thenAccept(mailbox::offer);
@@ -117,6 +120,14 @@ public final class HealthMonitor implements Lane<RaftStatus> {
     awaitsStatus = false;
     status = newest;
     check();
+  }
+
+  /// A starved member waits long for the Raft status and the check, and its clients cannot.
+  private void evictIfLoopsAreStuck() {
+    starvation.sample(member.deadlines().progressTimeout());
+    if (starvation.isStarved() && starvation.areLoopsStuck()) {
+      eviction.update(true, true);
+    }
   }
 
   private void check() {
@@ -131,8 +142,12 @@ public final class HealthMonitor implements Lane<RaftStatus> {
 
     Health before = health;
     Observation observation = observer.observe(status, before, nowMillis, paused);
-    Health after =
-        history.updateAndAnnotate(HealthRule.evaluate(observation), observation, nowMillis);
+    Health verdict = HealthRule.evaluate(observation);
+    eviction.recordReports(observation.cluster());
+    eviction.update(
+        verdict.getSickness() == Sickness.STARVED || before.getSickness() == Sickness.STARVED,
+        starvation.areLoopsStuck());
+    Health after = history.updateAndAnnotate(verdict, observation, nowMillis);
     health = after;
     member
         .network()
@@ -140,6 +155,7 @@ public final class HealthMonitor implements Lane<RaftStatus> {
             observation.cluster().reportOf(status.id()).toBuilder()
                 .setSickness(after.getSickness())
                 .setRecovering(after.getRecovering())
+                .addAllClientHosts(eviction.hostsToReport())
                 .build());
     if (!awaitsStatus) {
       moves.moveLeadershipIfNeeded(

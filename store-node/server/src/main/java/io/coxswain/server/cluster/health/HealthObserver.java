@@ -68,7 +68,8 @@ final class HealthObserver {
     boolean probeNow = updateLinkTrackers(status.id(), activity, paused);
     Map<Long, HealthReport> reports = new TreeMap<>();
     links.forEach((id, link) -> {
-      own.addLinks(link.evaluate(nowMillis, probeNow));
+      own.addLinks(
+          link.evaluate(nowMillis, probeNow, before.getSickness() == Health.Sickness.STARVED));
       link.peerReport().ifPresent(report -> reports.put(id, report));
     });
     reports.put(status.id(), own.build());

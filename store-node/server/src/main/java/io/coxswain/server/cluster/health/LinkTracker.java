@@ -1,5 +1,6 @@
 package io.coxswain.server.cluster.health;
 
+import io.coxswain.api.telemetry.Health.Sickness;
 import io.coxswain.api.telemetry.HealthReport;
 import io.coxswain.api.telemetry.LinkHealth;
 import io.coxswain.api.telemetry.LinkHealth.State;
@@ -67,11 +68,13 @@ final class LinkTracker {
   }
 
   /// Advances the MTU probe, and returns this member's view of the link. Call it after [#recordActivity].
-  LinkHealth evaluate(long nowMillis, boolean probeNow) {
+  ///
+  /// @param starved whether this member is starved
+  LinkHealth evaluate(long nowMillis, boolean probeNow, boolean starved) {
     if (!everHeard || controlSilence >= BROKEN_CHECKS) {
       probe.reset();
     } else {
-      probe.update(nowMillis, probeNow);
+      probe.update(nowMillis, probeNow, starved || isPeerOverloaded());
     }
     blockedByMtu =
         probe.isFailing()
@@ -101,6 +104,11 @@ final class LinkTracker {
       return State.LATE;
     }
     return stableChecks >= STABLE_CHECKS && probe.hasPassed() ? State.VERIFIED : State.UP;
+  }
+
+  private boolean isPeerOverloaded() {
+    Sickness sickness = report.map(HealthReport::getSickness).orElse(Sickness.NONE);
+    return sickness == Sickness.LOG_STALLED || sickness == Sickness.STARVED;
   }
 
   private boolean isAppendConnectionBlocked() {

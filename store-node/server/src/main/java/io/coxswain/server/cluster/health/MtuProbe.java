@@ -18,6 +18,10 @@ import org.jspecify.annotations.Nullable;
 final class MtuProbe {
 
   private static final long INTERVAL_MILLIS = 8000;
+
+  /// The interval for a member that has no bandwidth or CPU to spare.
+  private static final long SPARING_INTERVAL_MILLIS = 60_000;
+
   private static final ForwardRequest SMALL = paddedRequest(0);
 
   /// The size of a request that is larger than a jumbo frame, and so fills a packet at any common MTU.
@@ -48,6 +52,7 @@ final class MtuProbe {
   private final Clock clock;
   private @Nullable CompletableFuture<Result> running;
   private long dueMillis;
+  private long startedMillis;
   private boolean passed;
   private int failures;
 
@@ -66,7 +71,10 @@ final class MtuProbe {
   }
 
   /// Records the result of a finished probe, and starts the next one if it is due or `urgent`.
-  void update(long nowMillis, boolean urgent) {
+  ///
+  /// @param overloaded whether the member cannot keep up. On a thin link, the probes would take a
+  ///     large share of the bandwidth from the entries.
+  void update(long nowMillis, boolean urgent, boolean overloaded) {
     if (running != null && running.isDone()) {
       Result result = running.join();
       running = null;
@@ -81,7 +89,10 @@ final class MtuProbe {
       }
       dueMillis = nowMillis + (passed ? INTERVAL_MILLIS : deadlines.progressTimeout().toMillis());
     }
-    if (running == null && (urgent || nowMillis >= dueMillis)) {
+    boolean spared =
+        overloaded && !isFailing() && nowMillis - startedMillis < SPARING_INTERVAL_MILLIS;
+    if (running == null && !spared && (urgent || nowMillis >= dueMillis)) {
+      startedMillis = nowMillis;
       running = start();
     }
   }

@@ -76,6 +76,7 @@ public final class ClientGateway {
   private final HttpRouter metricsRouter;
   private final Future<?> ticks;
   private final PacerTimer pacerTimer;
+  private final GoClientHosts goClientHosts;
   private final List<ClientPort> ports = new ArrayList<>();
   private final List<HttpPort> httpPorts = new ArrayList<>();
 
@@ -152,10 +153,15 @@ public final class ClientGateway {
       json = routes;
     }
     clientRouter = new HttpRouter(pages, json, clock, inbound, limits.browsers());
+    goClientHosts = new GoClientHosts(inbound.connectionLimit(), api.redirects());
     bindMetrics(metrics, inbound);
     pacerTimer =
         new PacerTimer(loops.group(), backend.facts().pacer(), clock, api::releasePacedWrites);
     pacerTimer.start();
+  }
+
+  public GoClientHosts goClientHosts() {
+    return goClientHosts;
   }
 
   /// The pools for open calls, by their label in the metrics.

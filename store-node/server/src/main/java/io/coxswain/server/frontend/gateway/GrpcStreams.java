@@ -133,6 +133,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
 
   private Outlet attachChunkSink(
       ChannelHandlerContext context, int streamId, Http2Headers headers) {
+    ClientConnection.of(context.channel()).onGrpcCall(headers);
     Outlet outlet = new Outlet(context, streamId, headers.path());
     Http2Stream stream = h2.connection().stream(streamId);
     if (stream != null && stream.getProperty(outlets) == null) {

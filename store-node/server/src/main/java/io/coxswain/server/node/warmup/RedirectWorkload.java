@@ -37,6 +37,10 @@ final class RedirectWorkload {
     Channel channel =
         ClientInterceptors.intercept(cluster.connect(0, "grpc-go/1"), Workload.etcdHeaders());
     openStreams(channel);
+    // This member has open streams when it stops, and checks whether their client can resume them.
+    openStreams(
+        ClientInterceptors.intercept(cluster.connect(1, "grpc-go/1"), Workload.etcdHeaders()));
+    Thread.sleep(CALL_MILLIS_MAX);
     cluster.kill(1);
     cluster.kill(2);
     for (int step = 0; step < STEPS; step++) {

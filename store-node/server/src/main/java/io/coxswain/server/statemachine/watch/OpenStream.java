@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,10 @@ final class OpenStream implements WatchStream {
 
   private record Pending(WatchCommand command, FairPool.Reservation reservation) {}
 
+  /// See [WatchStream#canResume].
+  private record ResumeQuery(
+      ResumeRule rule, long compactedElsewhere, CompletableFuture<Boolean> result) {}
+
   private final long number;
   private final WatchAccount account;
   private final Holder holder;
@@ -42,6 +47,7 @@ final class OpenStream implements WatchStream {
   private final ConcurrentLinkedQueue<Pending> inbox = new ConcurrentLinkedQueue<>();
   private final AtomicInteger waiting = new AtomicInteger();
   private final AtomicBoolean scheduled = new AtomicBoolean();
+  private final AtomicReference<@Nullable ResumeQuery> resumeQuery = new AtomicReference<>();
   private volatile boolean closed;
 
   // The fields below are confined to the watch lane.
@@ -102,6 +108,30 @@ final class OpenStream implements WatchStream {
       finished.complete(false);
     }
     return finished;
+  }
+
+  @Override
+  public CompletableFuture<Boolean> canResume(ResumeRule rule, long compactedElsewhere) {
+    ResumeQuery query = new ResumeQuery(rule, compactedElsewhere, new CompletableFuture<>());
+    if (!resumeQuery.compareAndSet(null, query)) {
+      return CompletableFuture.completedFuture(false);
+    }
+    schedule();
+    return query.result();
+  }
+
+  /// Completes a pending [#canResume], if there is one.
+  void respondToResumeQuery(long compactedRevision) {
+    ResumeQuery query = resumeQuery.getAndSet(null);
+    if (query == null) {
+      return;
+    }
+    long compacted = Math.max(compactedRevision, query.compactedElsewhere());
+    boolean safe = !closed;
+    for (Watcher watcher : watchers.values()) {
+      safe &= watcher.resumePoint().isSafe(query.rule(), compacted);
+    }
+    query.result().complete(safe);
   }
 
   @Override

@@ -292,6 +292,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   }
 
   private void processStream(OpenStream stream) {
+    stream.respondToResumeQuery(reads.compactedRevision());
     if (stream.isClosed()) {
       List.copyOf(stream.watchers().values()).forEach(table::remove);
       while (stream.pollCommand().isPresent()) {

@@ -30,6 +30,10 @@ public interface WatchStream extends AutoCloseable {
   /// @return whether the stream was closed
   CompletableFuture<Boolean> finish(ResumeRule rule, long compactedElsewhere);
 
+  /// Like [#finish], but only tells whether a Go client could resume every watcher if its
+  /// connection were lost. It sends nothing, and does not wait for the outlet.
+  CompletableFuture<Boolean> canResume(ResumeRule rule, long compactedElsewhere);
+
   /// Signals that the outlet is ready again.
   void onReady();
 

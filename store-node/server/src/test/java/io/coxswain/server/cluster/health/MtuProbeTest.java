@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,11 +36,30 @@ class MtuProbeTest {
     boolean reported = false;
     for (int check = 0; check < 200; check++) {
       link.millis += 200;
-      probe.update(link.millis, false);
+      probe.update(link.millis, false, false);
       reported |= probe.failsRepeatedly();
     }
 
     assertThat(reported).as(name).isEqualTo(wrong);
+  }
+
+  @Test
+  void anOverloadedMemberIsProbedOnceAMinuteUntilAProbeFails() {
+    ModelLink thin = new ModelLink(9000, 30, 200);
+    assertThat(probeOverloadedMemberForThreeMinutes(thin).isFailing()).isFalse();
+    assertThat(thin.largeRequests).isBetween(2, 3);
+
+    ModelLink wrong = new ModelLink(1400, 1_000_000, 1);
+    assertThat(probeOverloadedMemberForThreeMinutes(wrong).failsRepeatedly()).isTrue();
+    assertThat(wrong.largeRequests).isGreaterThan(10);
+  }
+
+  private static MtuProbe probeOverloadedMemberForThreeMinutes(ModelLink link) {
+    MtuProbe probe = new MtuProbe(2, link, new Deadlines(Duration.ofMillis(300)), link);
+    for (; link.millis < 180_000; link.millis += 200) {
+      probe.update(link.millis, true, true);
+    }
+    return probe;
   }
 
   /// A link whose requests advance its own clock.
@@ -50,6 +70,7 @@ class MtuProbeTest {
     private final int bytesPerMilli;
     private final int roundTripMillis;
     long millis;
+    int largeRequests;
 
     ModelLink(int mtu, int bytesPerMilli, int roundTripMillis) {
       this.mtu = mtu;
@@ -61,6 +82,7 @@ class MtuProbeTest {
     public CompletableFuture<ForwardReply> forward(
         long to, ForwardRequest request, Duration timeout) {
       int bytes = request.getSerializedSize();
+      largeRequests += bytes > 9000 ? 1 : 0;
       boolean dropped = mtu < 1500 && bytes + HEADER_BYTES > mtu;
       long latency = dropped ? Long.MAX_VALUE : roundTripMillis + bytes / bytesPerMilli;
       millis += Math.min(latency, timeout.toMillis());

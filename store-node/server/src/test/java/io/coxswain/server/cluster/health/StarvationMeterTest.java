@@ -52,6 +52,23 @@ class StarvationMeterTest {
   }
 
   @Test
+  void loopsAreStuckOnlyIfTheyHadTimeToRun() {
+    pausedPercent = 95;
+    loopsRun = new CompletableFuture<>();
+    isStarvedAfter(1);
+    clock.advanceSeconds(60);
+    meter.update(Duration.ofSeconds(59).toNanos(), DEADLINE);
+    assertThat(meter.areLoopsStuck()).isFalse();
+
+    isStarvedAfter(1);
+    assertThat(meter.areLoopsStuck()).isTrue();
+
+    loopsRun.complete(null);
+    isStarvedAfter(1);
+    assertThat(meter.areLoopsStuck()).isFalse();
+  }
+
+  @Test
   void starvationBeginsWithWaitingWorkAndLastsUntilThePausesEnd() {
     pausedPercent = 95;
     loopsRun = new CompletableFuture<>();

@@ -17,7 +17,7 @@ public final class FakeWatch implements WatchStream {
   public final AtomicInteger readies = new AtomicInteger();
   public final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-  /// Whether [#finish] closes the stream.
+  /// Whether [#finish] closes the stream, and the result of [#canResume].
   public volatile boolean resumable = true;
 
   /// The rule of each call of [#finish].
@@ -43,6 +43,11 @@ public final class FakeWatch implements WatchStream {
   public void requestProgress() {
     progressRequests.incrementAndGet();
     outlet.send(new WatchOutlet.Notice.Progress(-1, 1));
+  }
+
+  @Override
+  public CompletableFuture<Boolean> canResume(ResumeRule rule, long compactedElsewhere) {
+    return CompletableFuture.completedFuture(resumable);
   }
 
   @Override

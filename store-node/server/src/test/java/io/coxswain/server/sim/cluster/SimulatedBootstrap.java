@@ -14,6 +14,7 @@ import io.coxswain.server.cluster.bootstrap.RemotePeers;
 import io.coxswain.server.cluster.bootstrap.RevertGuard;
 import io.coxswain.server.cluster.bootstrap.RevertMarker;
 import io.coxswain.server.cluster.consensus.LeadershipRequests;
+import io.coxswain.server.cluster.health.ClientConnections;
 import io.coxswain.server.cluster.peer.PeerIdentity;
 import io.coxswain.server.cluster.state.DamagedSnapshots;
 import io.coxswain.server.cluster.state.IncomingSnapshots;
@@ -40,7 +41,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /// How a member on a [SimulatedHost] comes to take part: it asks the others who it is and whether they remember
@@ -160,7 +160,7 @@ final class SimulatedBootstrap {
                 },
                 WorkObserver.NONE,
                 begun::countStreamEnding,
-                CompletableFuture::allOf,
+                () -> ClientConnections.NONE,
                 ends::removed));
     begun.inbox.startServing(core);
     if (host.hasLostItsDisk()) {

@@ -72,6 +72,24 @@ class FinishedStreamTest {
   }
 
   @Test
+  void withoutANotificationAQuietWatcherCanResumeOnlyUntilACompaction() {
+    create(1, withProgress("quiet", 0));
+    world.put("other");
+    world.put("other");
+    client.takeHeard();
+
+    var before = stream.canResume(AFTER_PROGRESS, 0);
+    world.settle();
+    var after = stream.canResume(AFTER_PROGRESS, world.revision());
+    world.settle();
+
+    assertThat(before).isCompletedWithValue(true);
+    assertThat(after).isCompletedWithValue(false);
+    assertThat(client.heard()).isEmpty();
+    assertThat(world.counts().watchers()).isOne();
+  }
+
+  @Test
   void aCompactionOnAnotherMemberCountsToo() {
     create(1, withProgress("quiet", 0));
     var finished = stream.finish(AFTER_PROGRESS, world.revision() + 2);

@@ -25,7 +25,13 @@ final class DrainSchedule {
     /// The clients may reconnect to this member, for example because it is their only endpoint.
     UNKNOWN_ROUTE,
     /// The operator has confirmed the drain, so a Service leads to a ready member.
-    BEHIND_SERVICE
+    BEHIND_SERVICE,
+    /// The client is connected to the other members, and this one refuses it.
+    EVICTED;
+
+    boolean hasOtherRoute() {
+      return this == BEHIND_SERVICE || this == EVICTED;
+    }
   }
 
   private boolean sick;
@@ -44,7 +50,9 @@ final class DrainSchedule {
   synchronized Drain tryStartDrain(Health health, long nowNanos) {
     updateSickness(health, nowNanos);
     boolean confirmed = confirmedUntilNanos - nowNanos > 0;
-    if (!sick || !(confirmed || health.getLeaderWorks()) || nextNanos - nowNanos > 0) {
+    // A starved member cannot afford the handshakes of clients that come straight back.
+    boolean worthTrying = health.getLeaderWorks() && health.getSickness() != Sickness.STARVED;
+    if (!sick || !(confirmed || worthTrying) || nextNanos - nowNanos > 0) {
       return Drain.NONE;
     }
     nextNanos = nowNanos + intervalNanos;

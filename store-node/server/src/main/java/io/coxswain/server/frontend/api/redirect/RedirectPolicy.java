@@ -19,6 +19,8 @@ import java.util.SequencedMap;
 /// - A **stalled** member cannot. It keeps rejecting, at a pace at which the client's attempts last
 ///   longer than the call would have waited on etcd.
 /// - Both serve the retry of a call that is retried only once.
+/// - A **starved** member makes no offer, because a rejection costs it as much as a response. It
+///   ends calls only when their connection is drained.
 final class RedirectPolicy {
   /// The delay before a call is rejected. It shortens the timeout of the retry enough to tell it
   /// from a new call.
@@ -121,6 +123,10 @@ final class RedirectPolicy {
     return facts.health().getSickness() != Sickness.NONE;
   }
 
+  boolean isStarved() {
+    return facts.health().getSickness() == Sickness.STARVED;
+  }
+
   /// Whether another member may have used up the only retry of a call that arrives now.
   boolean mayBeLastAttempt(Attempt.Call call) {
     Health health = facts.health();
@@ -135,6 +141,9 @@ final class RedirectPolicy {
 
   /// Whether a rejection can lead this client to a member that serves the call.
   boolean canRedirect(Attempt.Call call, CallKind kind, long nowNanos) {
+    if (isStarved()) {
+      return false;
+    }
     boolean quorumDown = facts.health().getQuorumRefuses();
     // If a quorum of members refuses connections, the cluster probably has no leader, so let a call
     // that requires one fail with "no leader". Still redirect watches and logins. That error ends a
@@ -166,9 +175,7 @@ final class RedirectPolicy {
       return new Decision(Verdict.SERVE, Series.startingWith(call, nowNanos));
     }
     Connection connection = connectionOf(call, nowNanos);
-    Series series =
-        connection.rejected.match(
-            attempt, facts.health().getSickness() == Sickness.STARVED, nowNanos);
+    Series series = connection.rejected.match(attempt, nowNanos);
     Verdict verdict;
     if (call.isRetriedOnce()
         && (series.isRetry()
@@ -296,7 +303,7 @@ final class RedirectPolicy {
     boolean stalled = facts.health().getStalled();
     if (kind != CallKind.WATCH) {
       // This can fail a call that would have succeeded, so the client must have somewhere to go.
-      return drain == Drain.BEHIND_SERVICE && stalled;
+      return drain.hasOtherRoute() && (isStarved() ? client == ClientKind.GO : stalled);
     }
     return drain != Drain.NONE
         && switch (client) {

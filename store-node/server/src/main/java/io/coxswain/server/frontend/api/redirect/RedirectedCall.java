@@ -12,6 +12,7 @@ import io.coxswain.server.frontend.api.redirect.RedirectPolicy.Decision;
 import io.coxswain.server.frontend.api.redirect.RedirectPolicy.Verdict;
 import io.coxswain.server.frontend.api.response.ChunkSink;
 import io.coxswain.server.frontend.api.response.ChunkedCall;
+import io.coxswain.server.limits.memory.Holder;
 import io.coxswain.server.statemachine.contract.MemberFacts;
 import io.coxswain.server.statemachine.contract.WriteClaim;
 import io.coxswain.server.statemachine.watch.WatchStream;
@@ -25,6 +26,7 @@ import io.grpc.Status;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -75,7 +77,7 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
   private final ConditionTimer leaderless = new ConditionTimer();
 
   private Context context = Context.current();
-  private @Nullable WatchStream watchers;
+  private volatile @Nullable WatchStream watchers;
   private Sickness cause = Sickness.NONE;
   private long responsesSeen;
   private boolean flushing;
@@ -190,8 +192,9 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
         || !fitsRetryBuffer()) {
       return;
     }
-    if (watchers != null && resumeRule.isPresent()) {
-      finishWatchStream(watchers, resumeRule.get());
+    WatchStream open = watchers;
+    if (open != null && resumeRule.isPresent()) {
+      finishWatchStream(open, resumeRule.get());
     } else if (!hasRequestedMessages() || tryWithdrawRequest(kind)) {
       abortAndRedirect(true);
     } else if (kind == CallKind.WAITING
@@ -227,6 +230,21 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
                   onFlushed();
                 },
                 loop);
+  }
+
+  /// May be called from any thread.
+  boolean isOn(Holder connection) {
+    return stream.origin().connection().equals(connection);
+  }
+
+  /// Completes with false for a call that a reset of its connection would harm, although it is in no
+  /// hurry: a watch that cannot resume, or a waiting lock. May be called from any thread.
+  CompletableFuture<Boolean> toleratesReset() {
+    WatchStream open = watchers;
+    if (open != null && resumeRule.isPresent()) {
+      return open.canResume(resumeRule.get(), shared.facts().health().getCompactedRevision());
+    }
+    return CompletableFuture.completedFuture(call.kind() != CallKind.WAITING);
   }
 
   /// Closes a finished watch stream once its responses are sent. Closing it earlier would drop

@@ -11,6 +11,7 @@ import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.frontend.api.backend.CallerLoop;
 import io.coxswain.server.frontend.api.redirect.DrainSchedule.Drain;
 import io.coxswain.server.frontend.api.response.ChunkSink;
+import io.coxswain.server.limits.memory.Holder;
 import io.coxswain.server.statemachine.contract.MemberFacts;
 import io.coxswain.server.statemachine.watch.WatchStream;
 import io.grpc.Metadata;
@@ -20,6 +21,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.StreamObserver;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -108,7 +110,35 @@ public final class Redirects implements ServerInterceptor {
       // A stalled member would fail that request anyway, unless it is only starved.
       drainConnections.accept(health.getStalled() && health.getSickness() != Sickness.STARVED);
     }
-    shared.openCalls().forEach(call -> call.scheduleRedirectCheck(drain));
+    if (drain != Drain.NONE || !shared.policy().isStarved()) {
+      shared.openCalls().forEach(call -> call.scheduleRedirectCheck(drain));
+    }
+  }
+
+  public boolean isEnabled() {
+    return enabled;
+  }
+
+  /// Ends the calls of an evicted connection that its client can safely retry. May be called from
+  /// any thread.
+  public void endCallsOf(Holder connection) {
+    for (RedirectedCall<?, ?> call : shared.openCalls()) {
+      if (call.isOn(connection)) {
+        call.scheduleRedirectCheck(Drain.EVICTED);
+      }
+    }
+  }
+
+  /// Completes with whether a Go client would resume all watchers of the connection after losing
+  /// it, and no lock or election waits on it. It needs no event loop.
+  public CompletableFuture<Boolean> canReset(Holder connection) {
+    CompletableFuture<Boolean> all = CompletableFuture.completedFuture(true);
+    for (RedirectedCall<?, ?> call : shared.openCalls()) {
+      if (call.isOn(connection)) {
+        all = all.thenCombine(call.toleratesReset(), Boolean::logicalAnd);
+      }
+    }
+    return all;
   }
 
   /// Returns the `coxswain.admin.v1.Redirect` service. The caller must add authorization.

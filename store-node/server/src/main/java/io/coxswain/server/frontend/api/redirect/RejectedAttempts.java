@@ -91,20 +91,18 @@ final class RejectedAttempts {
   }
 
   /// Returns the series that a new attempt continues or starts.
-  ///
-  /// @param starved whether this member may see a retry long after its client has sent it
-  Series match(Attempt attempt, boolean starved, long nowNanos) {
+  Series match(Attempt attempt, long nowNanos) {
     forgetOld(nowNanos);
     recordOverlap(attempt, nowNanos);
     Optional<Rejection> found =
         rejections.stream()
-            .filter(rejection -> mayRetry(attempt, rejection, starved, nowNanos))
+            .filter(rejection -> mayRetry(attempt, rejection, nowNanos))
             .min(Comparator.comparingLong(rejection -> distance(attempt, rejection)));
     if (found.isEmpty()) {
       return Series.startingWith(attempt.call(), nowNanos);
     }
     Rejection rejection = found.get();
-    Series series = continueSeries(attempt, rejection, starved, nowNanos);
+    Series series = continueSeries(attempt, rejection, nowNanos);
     if (rejection.awaited) {
       rejection.awaited = false;
       reportReturn(rejection, series, nowNanos);
@@ -128,7 +126,7 @@ final class RejectedAttempts {
     return rejections.stream()
         .anyMatch(rejection ->
             nowNanos - rejection.atNanos <= REFUSAL_RETRY_NANOS
-                && mayRetry(attempt, rejection, false, nowNanos));
+                && mayRetry(attempt, rejection, nowNanos));
   }
 
   private void recordOverlap(Attempt attempt, long nowNanos) {
@@ -140,7 +138,7 @@ final class RejectedAttempts {
     previous = attempt;
   }
 
-  private boolean mayRetry(Attempt attempt, Rejection rejection, boolean starved, long nowNanos) {
+  private boolean mayRetry(Attempt attempt, Rejection rejection, long nowNanos) {
     if (!attempt.hasSameRequestAs(rejection.attempt)) {
       return false;
     }
@@ -158,7 +156,8 @@ final class RejectedAttempts {
     // anyway.
     return nowNanos - rejection.atNanos <= REFUSAL_RETRY_NANOS
         || (rejection.awaited
-            && (starved || (attempt.kind() != CallKind.READ && !offer.hasOtherEndpoint(nowNanos))));
+            && attempt.kind() != CallKind.READ
+            && !offer.hasOtherEndpoint(nowNanos));
   }
 
   /// Orders the candidates for a match: by the distance of the deadlines, or else awaited ones first.
@@ -169,18 +168,17 @@ final class RejectedAttempts {
     return rejection.awaited ? 0 : 1;
   }
 
-  private Series continueSeries(
-      Attempt attempt, Rejection rejection, boolean starved, long nowNanos) {
+  private Series continueSeries(Attempt attempt, Rejection rejection, long nowNanos) {
     Attempt.Call call = attempt.call();
     long gap = nowNanos - rejection.atNanos;
     if (attempt.kind().isStream()) {
-      boolean reopened = call.client() == ClientKind.JAVA && gap > REFUSAL_RETRY_NANOS && !starved;
+      boolean reopened = call.client() == ClientKind.JAVA && gap > REFUSAL_RETRY_NANOS;
       return rejection.series.continued(!reopened, nowNanos);
     }
     return call.isRetriedOnce()
         ? rejection.series.continued(true, nowNanos)
         : rejection.series.continuedAfter(
-            rejection.heldNanos(), gap, equalCallsOverlap, starved || call.hasDeadline(), nowNanos);
+            rejection.heldNanos(), gap, equalCallsOverlap, call.hasDeadline(), nowNanos);
   }
 
   private void reportReturn(Rejection returned, Series series, long nowNanos) {

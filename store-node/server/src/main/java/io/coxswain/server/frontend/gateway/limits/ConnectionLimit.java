@@ -23,6 +23,7 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -82,6 +83,9 @@ public final class ConnectionLimit {
   private final AtomicLong accepted = new AtomicLong();
   private final OpenConnections<Channel> open = new OpenConnections<>();
   private final Set<Channel> overflow = ConcurrentHashMap.newKeySet();
+
+  private final HostCounts hostCounts = new HostCounts();
+  private volatile Set<String> refusedHosts = Set.of();
 
   /// Whether the warning about rejected connections has been logged.
   private final AtomicBoolean warned = new AtomicBoolean();
@@ -173,14 +177,29 @@ public final class ConnectionLimit {
   }
 
   /// Whether the connection may use HTTP/2. For a connection that was accepted beyond the limit,
-  /// logs a warning and returns false. The caller must then close it without sending anything, so
-  /// that gRPC clients back off.
+  /// logs a warning and returns false. It also returns false for a refused host. The caller must
+  /// then close it without sending anything, so that gRPC clients back off.
   public boolean tryAdmitHttp2(Channel connection) {
     if (isAcceptedOverLimit(connection)) {
       logRejectionOnce(connection);
       return false;
     }
-    return true;
+    return !isFromRefusedHost(connection);
+  }
+
+  /// See [HostCounts#goOnlyHosts].
+  public Map<String, Integer> goOnlyHosts() {
+    return hostCounts.goOnlyHosts();
+  }
+
+  /// Sets the IP addresses from which new HTTP/2 connections are refused.
+  public void refuseHosts(Set<String> hosts) {
+    refusedHosts = hosts;
+  }
+
+  private boolean isFromRefusedHost(Channel connection) {
+    Set<String> hosts = refusedHosts;
+    return !hosts.isEmpty() && hosts.contains(ClientConnection.remoteHostOf(connection));
   }
 
   /// Returns the open connections, excluding overflow connections.
@@ -271,6 +290,11 @@ public final class ConnectionLimit {
     @Override
     public void channelRead(ChannelHandlerContext listening, Object message) {
       Channel connection = (Channel) message;
+      // A port without HTTP/1.1 has no protocol detection that would refuse the connection later.
+      if (overflowMax == 0 && isFromRefusedHost(connection)) {
+        connection.unsafe().closeForcibly();
+        return;
+      }
       Holder holder = initialHolder(connection);
       if (open.size() < maxConnections() || tryEvictFor(holder)) {
         open.add(connection, holder);
@@ -292,6 +316,7 @@ public final class ConnectionLimit {
           accepted.incrementAndGet(),
           users,
           pacing,
+          hostCounts,
           user -> open.reassign(connection, user));
       var _ = connection.closeFuture().addListener(_ -> onClosed(connection));
       if (Epoll.isAvailable()) {

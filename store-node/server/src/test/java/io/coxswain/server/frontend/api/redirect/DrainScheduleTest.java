@@ -34,6 +34,14 @@ class DrainScheduleTest {
   }
 
   @Test
+  void aStarvedMemberDrainsOnlyBehindAService() {
+    Health starved = STALLED.toBuilder().setSickness(Health.Sickness.STARVED).build();
+    assertThat(drains(Drain.NONE, starved, 0, 20)).hasSize(20);
+    schedule.confirmLeader(starved, TimeUnit.SECONDS.toNanos(20));
+    assertThat(drains(Drain.BEHIND_SERVICE, starved, 20, 23)).containsExactly(20, 22);
+  }
+
+  @Test
   void anIsolatedMemberNeedsARecentConfirmationFromThisSickness() {
     schedule.confirmLeader(WELL, 0);
     assertThat(drains(Drain.NONE, ISOLATED, 0, 20)).hasSize(20);

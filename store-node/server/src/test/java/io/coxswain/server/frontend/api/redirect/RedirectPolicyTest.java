@@ -23,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class RedirectPolicyTest {
   private final FakeMember member = new FakeMember();
@@ -124,9 +125,19 @@ class RedirectPolicyTest {
     assertThat(decide(renewal)).isEqualTo(SERVE);
     assertThat(aborts(renewal, SERVE, Duration.ZERO, Drain.BEHIND_SERVICE)).isFalse();
     assertThat(aborts(renewal, SERVE, Duration.ofSeconds(1), Drain.NONE)).isTrue();
+  }
 
+  @ParameterizedTest
+  @EnumSource(names = {"READ", "WRITE", "WATCH", "KEEP_ALIVE"})
+  void aStarvedMemberServesACallUnlessItsClientHasAnotherRoute(CallKind kind) {
     slowDown(Sickness.STARVED);
-    assertThat(aborts(renewal, SERVE, Duration.ZERO, Drain.NONE)).isTrue();
+    member.health = member.health.toBuilder().setStalled(true).build();
+    Attempt call = go(kind, true, 0);
+
+    assertThat(decide(call)).isEqualTo(SERVE);
+    assertThat(aborts(call, SERVE, Duration.ofMinutes(1), Drain.NONE)).isFalse();
+    assertThat(aborts(call, SERVE, Duration.ZERO, Drain.BEHIND_SERVICE)).isTrue();
+    assertThat(aborts(call, SERVE, Duration.ZERO, Drain.EVICTED)).isTrue();
   }
 
   @ParameterizedTest

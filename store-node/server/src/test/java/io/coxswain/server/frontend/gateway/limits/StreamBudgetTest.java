@@ -39,7 +39,8 @@ class StreamBudgetTest implements Users {
 
   @BeforeEach
   void connect() {
-    ClientConnection.attach(channel, 1, this, new FakePacing(), connectionHolders::add);
+    ClientConnection.attach(
+        channel, 1, this, new FakePacing(), new HostCounts(), connectionHolders::add);
   }
 
   @Test
