@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 @EndToEnd("A steady load causes no status writes.")
 class StatusIsWrittenRarelyTest {
 
-  /// Numbers are written every 10 minutes, and a judgement that wavers with them at most 4 times an hour: of
-  /// these 10 an hour, one of the first kind and two of the second may fall into a span as short as this.
-  private static final int WRITES_MAX = 3;
+  /// Measurements are written every 10 minutes, and a changed assessment at most four times an hour.
+  /// All four can fall into the span, because harmless findings come and go while members warm up.
+  private static final int WRITES_MAX = 5;
 
   private static final Duration SPAN = Duration.ofMinutes(3);
 
