@@ -18,8 +18,12 @@ nameOverride: ""
 labels: {}
 annotations: {}
 
-# Whether helm uninstall leaves the StoreCluster running. If false, Helm deletes it, and
-# spec.storage.retention decides about its volumes.
+# The chart fails if a value that it ignores asks for a protection that the spec lacks, such as TLS,
+# authentication or backups. If true, it only warns.
+allowMissingProtections: false
+
+# Whether helm uninstall and Argo CD's pruning leave the StoreCluster running. If false, they
+# delete it, and spec.storage.retention decides about its volumes.
 keep: true
 
 # A Service with the StoreCluster's name, for applications that expect Bitnami's RELEASE-etcd.

@@ -13,19 +13,19 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 
 {{/* The URL of the operator's client Service. "tls: {}" is false in a template, so the chart checks its kind. */}}
 {{- define "coxswain-cluster.endpoint" -}}
-{{ ternary "https" "http" (kindIs "map" .Values.spec.tls) }}://{{ include "coxswain-cluster.name" . }}-client.{{ .Release.Namespace }}.svc:2379
+{{ ternary "https" "http" (kindIs "map" (.Values.spec).tls) }}://{{ include "coxswain-cluster.name" . }}-client.{{ .Release.Namespace }}.svc:2379
 {{- end -}}
 
 {{/* The Secret whose certificate has access to all keys, or nothing without TLS. */}}
 {{- define "coxswain-cluster.adminSecret" -}}
-{{- if kindIs "map" .Values.spec.tls -}}
-{{ include "coxswain-cluster.name" . }}-{{ ternary "root" "client-tls" (kindIs "map" .Values.spec.auth) }}
+{{- if kindIs "map" (.Values.spec).tls -}}
+{{ include "coxswain-cluster.name" . }}-{{ ternary "root" "client-tls" (kindIs "map" (.Values.spec).auth) }}
 {{- end -}}
 {{- end -}}
 
 {{/* The value spec with the chart's defaults. It uses set, because merge would overwrite "replicas: 0". */}}
 {{- define "coxswain-cluster.spec" -}}
-{{- $spec := deepCopy .Values.spec -}}
+{{- $spec := deepCopy (.Values.spec | default dict) -}}
 {{- if not (hasKey $spec "replicas") -}}
   {{- $_ := set $spec "replicas" .Values.replicaCount -}}
 {{- end -}}

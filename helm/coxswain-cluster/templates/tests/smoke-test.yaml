@@ -1,7 +1,7 @@
 {{- if .Values.test.enabled -}}
-{{- $image := .Values.spec.image | default dict -}}
+{{- $image := (.Values.spec).image | default dict -}}
 {{- /* Members have the command smoke-test from 0.4 on. */ -}}
-{{- $version := .Values.spec.version | default "" | toString -}}
+{{- $version := (.Values.spec).version | default "" | toString -}}
 {{- if regexMatch "^v?0\\.[0-3]\\." $version }}{{ $version = "" }}{{ end -}}
 {{- $secret := include "coxswain-cluster.adminSecret" . -}}
 apiVersion: v1
@@ -23,7 +23,7 @@ spec:
   imagePullSecrets:
     {{- toYaml . | nindent 4 }}
   {{- end }}
-  {{- with pick (.Values.spec.pod | default dict) "nodeSelector" "tolerations" }}
+  {{- with pick ((.Values.spec).pod | default dict) "nodeSelector" "tolerations" }}
   {{- toYaml . | nindent 2 }}
   {{- end }}
   securityContext:

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.marcnuri.helm.Helm;
 import io.coxswain.operator.view.ClusterNames;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Renders `helm/coxswain-cluster` as the release `config` in the namespace `demo`. Helm's Java
 /// binding omits hooks, so `deploy/release.d/test` checks the pod of `helm test`.
@@ -66,7 +68,12 @@ class ClusterChartTemplatesTest {
   @Test
   void keepsTheClusterByDefault() throws IOException {
     assertThat(render("StoreCluster", "spec: {}").at("/metadata/annotations"))
-        .isEqualTo(parse("helm.sh/resource-policy: keep"));
+        .isEqualTo(
+            parse("helm.sh/resource-policy: keep\nargocd.argoproj.io/sync-options: Prune=false"));
+    assertThat(
+            render("StoreCluster", "annotations: {argocd.argoproj.io/sync-options: Replace=false}")
+                .toString())
+        .contains("Replace=false,Prune=false");
     assertThat(render("StoreCluster", "keep: false").at("/metadata/annotations")).isEmpty();
   }
 
@@ -86,11 +93,6 @@ class ClusterChartTemplatesTest {
       delimiter = '|',
       textBlock =
           """
-          auth: {rbac: {create: true}}                                | set spec.tls and spec.auth
-          auth: {rbac: {rootPassword: secret}}                        | set spec.tls and spec.auth
-          auth: {users: [{name: shop}]}                               | set spec.tls and spec.auth
-          auth: {client: {secureTransport: true}}                     | unencrypted
-          tls: {}                                                     | unencrypted
           fullnameOverride: a2345678901234567890123456789012345678901 | at most 40 characters
           keep: never                                                 | keep
           """)
@@ -98,17 +100,94 @@ class ClusterChartTemplatesTest {
     assertThatThrownBy(() -> render("StoreCluster", values)).hasMessageContaining(message);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          spec: {tls: }                                                  | unencrypted
+          spec: {tls: {}, auth: }                                        | accept every client
+          spec: {backup: }                                               | no backups
+          spec: {backup: {storage: {encryptionSecretName: }}}            | backups would be unencrypted
+          spec: {backup: {encryptionSecretName: key}}                    | backups would be unencrypted
+          spec: {networkPolicy: {clients: }}                             | unlisted pods
+          spec: {users: [{name: shop}]}                                  | accept every client
+          {spec: , tls: {}}                                              | unencrypted
+          tls: {}                                                        | unencrypted
+          {spec: {tls: {}}, auth: {}}                                    | accept every client
+          {spec: {tls: {}}, auth: }                                      | accept every client
+          auth: {users: [{name: shop}]}                                  | accept every client
+          backup: {storage: {claimName: backups}}                        | no backups
+          networkPolicy: {}                                              | every pod
+          restore: {from: {backup: nightly}}                             | start empty
+          auth: {rbac: {create: true}}                                   | accept every client
+          auth: {rbac: {rootPassword: secret}}                           | accept every client
+          auth: {rbac: {allowNoneAuthentication: false}}                 | accept every client
+          extraEnvVars: [{name: ETCD_ROOT_PASSWORD, value: x}]           | accept every client
+          auth: {client: {secureTransport: true}}                        | unencrypted
+          networkPolicy: {enabled: true}                                 | every pod
+          {networkPolicy: {enabled: true}, spec: {networkPolicy: {enabled: false}}} | every pod
+          disasterRecovery: {enabled: true}                              | no backups
+          startFromSnapshot: {enabled: true}                             | start empty
+          persistentVolumeClaimRetentionPolicy: {enabled: true, whenScaled: Retain} | delete PVCs
+          """)
+  void aProtectionThatTheSpecLacksFailsUnlessThatIsAllowed(String values, String message)
+      throws IOException {
+    assertThatThrownBy(() -> renderAll(values))
+        .hasMessageContainingAll(message, "allowMissingProtections");
+
+    ObjectNode allowed =
+        ((ObjectNode) parse("---\n" + values)).put("allowMissingProtections", true);
+    assertThat(renderAll(allowed.toString())).contains("# WARNING: ", message);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          spec: {store: {quota: }}                           | spec.store.quota
+          {spec: {tls: {}, auth: {}}, auth: {users: [{name: a}]}} | auth.users
+          storage: {size: 1Gi}                               | storage
+          persistence: {enabled: false}                      | persistence.enabled
+          global: {defaultStorageClass: fast}                | global.defaultStorageClass
+          autoCompactionRetention: 1h                        | autoCompactionRetention
+          service: {type: LoadBalancer}                      | service.type
+          """)
+  void warnsOfOtherIgnoredValuesAndDoesNotFollowThem(String values, String path)
+      throws IOException {
+    assertThat(renderAll(values)).contains("# WARNING: " + path + " has no ");
+    assertThat(render("StoreCluster", values).at("/spec/storage")).isEqualTo(parse("size: 8Gi"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "spec: {}",
+        "auth: {rbac: {create: false, rootPassword: ''}, tls: {enabled: false, verify: true}}",
+        "auth: {rbac: {enabled: false}, token: {enabled: false}}",
+        "{persistence: {enabled: true, storageClass: null}, service: {type: ClusterIP}}",
+        "networkPolicy: {enabled: false, allowExternal: false}",
+        "persistentVolumeClaimRetentionPolicy: {enabled: false, whenScaled: Retain}",
+        "{disasterRecovery: {enabled: true}, spec: {backup: {storage: {claimName: b}}}}",
+      })
+  void valuesThatAskForNothingMissingPassInSilence(String values) throws IOException {
+    assertThat(renderAll(values)).contains("kind: StoreCluster").doesNotContain("WARNING");
+  }
+
+  private String renderAll(String values) throws IOException {
+    return new Helm(CHART)
+        .template()
+        .withName(NAMES.name())
+        .withNamespace(NAMES.namespace())
+        .withKubeVersion("1.35.0")
+        .withValuesFile(Files.writeString(directory.resolve("values.yaml"), values))
+        .call();
+  }
+
   private JsonNode render(String kind, String values) throws IOException {
-    String text =
-        new Helm(CHART)
-            .template()
-            .withName(NAMES.name())
-            .withNamespace(NAMES.namespace())
-            .withKubeVersion("1.35.0")
-            .withValuesFile(Files.writeString(directory.resolve("values.yaml"), values))
-            .call();
     return parse(
-        Arrays.stream(text.split("(?m)^---$", -1))
+        Arrays.stream(renderAll(values).split("(?m)^---$", -1))
             .filter(part -> part.contains("\nkind: " + kind + "\n"))
             .findFirst()
             .orElseThrow());
