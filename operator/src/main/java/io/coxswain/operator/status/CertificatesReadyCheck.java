@@ -127,8 +127,8 @@ final class CertificatesReadyCheck implements ConditionCheck {
             .sorted()
             .toList();
     if (clients.isEmpty()) {
-      return "but none has connected in the last 90 minutes or since the members started; remove"
-          + " spec.tls.allowPlaintext when all clients use TLS";
+      return "but none has connected in the last 90 minutes or since the members started; set"
+          + " spec.tls.allowPlaintext to false when all clients use TLS";
     }
     return "for example from %s%s"
         .formatted(

@@ -49,7 +49,7 @@ class RemedyTest {
           downgrade             | {spec:{version:0.1.0}}
           left volumes          | {spec:{storage:{adoptExisting:true}}}
           Hibernating           | --replicas=3
-          NoTls                 | {spec:{tls:{allowPlaintext:true}}} {spec:{tls:{allowPlaintext:null}}}
+          NoTls                 | {spec:{tls:{allowPlaintext:true}}} {spec:{tls:{allowPlaintext:false}}}
           NoAuth                | {spec:{tls:{allowPlaintext:true}}} {spec:{auth:{enabled:false}}} {spec:{auth:{enabled:true}}}
           """)
   void aMessageNamesItsSteps(String title, String steps) {
