@@ -50,6 +50,14 @@ spec:
                 minLength: 1
                 pattern: "^[a-z]([-a-z0-9]*[a-z0-9])?$"
                 type: "string"
+              clusterId:
+                description: "The status.clusterId of the cluster that the task is\
+                  \ meant for, in quotes. The operator rejects the task if the cluster\
+                  \ has another ID. Set it in every task that can discard data. Default:\
+                  \ any cluster with this name."
+                maxLength: 16
+                pattern: "^[0-9a-f]{1,16}$"
+                type: "string"
               deadlineSeconds:
                 description: "Time limit in seconds, counted from the task's creation.\
                   \ The operator starts no further step after it. Default: 600, or\

@@ -18,6 +18,9 @@ final class Runbook {
   private static final String FENCE = "```";
   private static final String APPLY = "kubectl apply -f - <<'YAML'";
 
+  /// Stands for the current ID of the cluster `config` in the examples of StoreTasks.
+  private static final String EXAMPLE_CLUSTER_ID = "5d1c0e7a9b3f4286";
+
   private Runbook() {}
 
   /// What is typed, and the lines that the page shows below it.
@@ -41,6 +44,10 @@ final class Runbook {
     String typed = step;
     for (Map.Entry<String, String> word : own.entrySet()) {
       typed = typed.replace(word.getKey(), word.getValue());
+    }
+    if (typed.contains(EXAMPLE_CLUSTER_ID)) {
+      String id = TestBed.type("kubectl get stc config -o jsonpath='{.status.clusterId}'");
+      typed = typed.replace(EXAMPLE_CLUSTER_ID, id.strip());
     }
     return TestBed.type(typed);
   }

@@ -31,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 /// A cluster given by a StoreCluster. Its members are reached by port forwarding, which bypasses
 /// Services and NetworkPolicies.
 public final class KubernetesCluster implements Cluster {
+  private final AtomicReference<@Nullable String> firstSeenClusterId = new AtomicReference<>();
   private final Namespace namespace;
   private final ClusterNames names;
   private final Map<String, String> givenCredentials;
@@ -80,8 +82,17 @@ public final class KubernetesCluster implements Cluster {
 
   /// Fetches the current StoreCluster from the API server.
   public StoreCluster fetchStoreCluster() {
-    return Optional.ofNullable(resourceClient(StoreCluster.class).withName(names.name()).get())
-        .orElseThrow(() -> namespace.notFoundError("no StoreCluster " + names.name()));
+    StoreCluster resource =
+        Optional.ofNullable(resourceClient(StoreCluster.class).withName(names.name()).get())
+            .orElseThrow(() -> namespace.notFoundError("no StoreCluster " + names.name()));
+    firstSeenClusterId.compareAndSet(null, status(resource).clusterId());
+    return resource;
+  }
+
+  /// The first `status.clusterId` that this command has read, which is the cluster that the user
+  /// was asked about. Empty if the cluster has no ID yet.
+  public Optional<String> firstSeenClusterId() {
+    return Optional.ofNullable(firstSeenClusterId.get());
   }
 
   public static StoreClusterStatus status(StoreCluster resource) {

@@ -73,13 +73,14 @@ final class Requests {
     }
   }
 
-  /// Creates a StoreTask with the given spec.
+  /// Creates a StoreTask with the given spec. A destructive task names the cluster ID.
   ///
   /// @param verb the word for the operation in the task's generated name
   void submitTask(KubernetesCluster cluster, Terminal terminal, String verb, StoreTaskSpec spec)
       throws InterruptedException {
     StoreTask task = new StoreTask();
-    task.setSpec(spec);
+    boolean keepsData = spec.moveLeader() != null || spec.restart() != null;
+    task.setSpec(keepsData ? spec : spec.withClusterId(cluster.firstSeenClusterId().orElse(null)));
     submit(cluster, terminal, verb, task, Requests::progress);
   }
 

@@ -21,14 +21,19 @@ class OperatorRequestsIT {
   private static final String SUCCEEDED = "phase: Succeeded\nmessage: finished";
 
   private final Cli cli;
+  private final String clusterId;
   @AutoClose private final MockStoreCluster cluster;
 
   OperatorRequestsIT(SharedMembers members, @TempDir Path directory) throws IOException {
+    clusterId = members.clusterId();
     cluster = new MockStoreCluster(members);
     cli = Cli.plugin(cluster.api.kubeconfig(directory, "shop"));
   }
 
+  /// Also asserts that a destructive task, and no other request, names the cluster ID.
   private void assertCreated(String resource, String spec) {
+    boolean keepsData = spec.isEmpty() || spec.matches("(moveLeader|restart):.*");
+    String target = keepsData ? "" : "clusterId: '%s'\n".formatted(clusterId);
     assertThat(cluster.api.writes())
         .extracting(
             Request::method, Request::path, Request::dryRun, write -> write.json().path("spec"))
@@ -37,7 +42,7 @@ class OperatorRequestsIT {
                 "POST",
                 "/apis/coxswain.dev/v1alpha1/namespaces/shop/" + resource,
                 false,
-                yaml("cluster: config\n" + spec)));
+                yaml("cluster: config\n" + target + spec)));
   }
 
   private void addBackups() {

@@ -88,7 +88,7 @@ class RecoverCommandIT {
         .contains(DONE, "coxswain.dev/accept-cluster-id=c1");
     assertThat(writes()).containsExactly(TASKS);
     assertThat(cluster.api.writes().getFirst().json().path("spec"))
-        .isEqualTo(yaml("cluster: config\nrecoverQuorum: {survivor: config-2}"));
+        .isEqualTo(yaml("cluster: config\nclusterId: c1\nrecoverQuorum: {survivor: config-2}"));
   }
 
   @Test

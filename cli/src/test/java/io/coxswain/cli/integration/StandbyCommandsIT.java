@@ -78,7 +78,7 @@ class StandbyCommandsIT {
     assertThat(run(command + " --yes").err()).contains("deleting it does not stop it");
     assertThat(cluster.api.writes())
         .extracting(write -> write.json().path("spec"))
-        .containsExactly(yaml("cluster: config\n" + operation));
+        .containsExactly(yaml("cluster: config\nclusterId: abc\n" + operation));
   }
 
   @Test

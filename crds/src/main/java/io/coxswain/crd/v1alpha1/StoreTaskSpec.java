@@ -77,10 +77,51 @@ public record StoreTaskSpec(
     @JsonPropertyDescription(
             "If both clusters of a pair are primaries, makes this one reject writes. The other one"
                 + " does not receive its data.")
-        @Nullable Fence fence)
+        @Nullable Fence fence,
+    @JsonPropertyDescription(
+            "The status.clusterId of the cluster that the task is meant for, in quotes. The"
+                + " operator rejects the task if the cluster has another ID. Set it in every task"
+                + " that can discard data. Default: any cluster with this name.")
+        @Size(max = 16) @Pattern("^[0-9a-f]{1,16}$") @Nullable String clusterId)
     implements StoreTaskSpecBuilder.With {
 
   private static final int DEADLINE_SECONDS = 600;
+
+  /// Creates a spec without the `clusterId` field.
+  ///
+  /// @deprecated Use [StoreTaskSpecBuilder].
+  @Deprecated(since = "0.5.0")
+  @SuppressWarnings("InlineMeSuggester")
+  public StoreTaskSpec(
+      String cluster,
+      @Nullable MoveLeader moveLeader,
+      @Nullable Restart restart,
+      @Nullable ReplaceMember replaceMember,
+      @Nullable RecoverQuorum recoverQuorum,
+      @Nullable Integer deadlineSeconds,
+      @Nullable RestoreSpec restore,
+      @Nullable FinishImport finishImport,
+      @Nullable Promote promote,
+      @Nullable OtherSite giveUpSite,
+      @Nullable TakeOwnership takeOwnership,
+      @Nullable OtherSite endTurn,
+      @Nullable Fence fence) {
+    this(
+        cluster,
+        moveLeader,
+        restart,
+        replaceMember,
+        recoverQuorum,
+        deadlineSeconds,
+        restore,
+        finishImport,
+        promote,
+        giveUpSite,
+        takeOwnership,
+        endTurn,
+        fence,
+        null);
+  }
 
   /// Creates a spec without the `fence` field.
   ///

@@ -122,6 +122,7 @@ public final class StoreTaskRule implements Rule {
     TaskVerdict verdict =
         begun == null
             ? SucceededTasks.checkNotRepeated(view, task)
+                .or(() -> checkClusterId(view, task))
                 .map(TaskVerdict::reject)
                 .orElseGet(() -> act.begin(situation))
             : act.advance(situation, begun);
@@ -139,6 +140,20 @@ public final class StoreTaskRule implements Rule {
     return isPastDeadline(view, task) && !(verdict instanceof TaskVerdict.End)
         ? new TaskVerdict.End(unfinished, deadlineMessage(task))
         : verdict;
+  }
+
+  /// Why the task is not meant for this cluster; empty if it is. Only a task that has not started is
+  /// checked, because a restore and a quorum recovery change the cluster ID.
+  private static Optional<String> checkClusterId(ClusterView view, TaskView task) {
+    String actual = view.status().clusterId();
+    return Optional.ofNullable(task.spec().clusterId())
+        .filter(wanted -> !wanted.equals(actual))
+        .map(wanted ->
+            actual == null
+                ? "spec.clusterId is %s, but this cluster has no status.clusterId yet. Nothing was changed. If this is the right cluster, create the task without clusterId"
+                    .formatted(wanted)
+                : "spec.clusterId is %s, but this cluster's ID is %s. Nothing was changed. Check the kubectl context and the namespace; a restore or quorum recovery also changes the ID"
+                    .formatted(wanted, actual));
   }
 
   private static String deadlineMessage(TaskView task) {

@@ -76,6 +76,30 @@ class SucceededTasksTest {
   }
 
   @Test
+  void aTaskForAnotherClusterIdChangesNothing() {
+    List<String> volumes = cluster.volumes.values().stream().map(VolumeView::uid).toList();
+
+    assertThat(run("undo", RESTORE.withClusterId("abc"))).isEqualTo(Phase.REJECTED);
+    assertThat(last().status().message()).contains("spec.clusterId is abc", clusterId());
+    assertThat(run("replace", replace("config-1").withClusterId("abc"))).isEqualTo(Phase.REJECTED);
+    assertThat(cluster.helpers.taken).isEmpty();
+    assertThat(cluster.volumes.values()).extracting(VolumeView::uid).isEqualTo(volumes);
+  }
+
+  @Test
+  void aRestoreChangesTheClusterIdThatItNamesAndSoCannotRunTwice() {
+    StoreTaskSpec restore = RESTORE.withClusterId(clusterId());
+
+    assertThat(run("undo", restore)).isEqualTo(Phase.SUCCEEDED);
+    assertThat(run("undo-again", restore)).isEqualTo(Phase.REJECTED);
+    assertThat(cluster.helpers.taken).hasSize(1);
+  }
+
+  private String clusterId() {
+    return Objects.requireNonNull(cluster.status.clusterId());
+  }
+
+  @Test
   void anotherNameOrOperationIsANewRequest() {
     assertThat(run("replace", replace("config-1"))).isEqualTo(Phase.SUCCEEDED);
     cluster.tasks.all.clear();
