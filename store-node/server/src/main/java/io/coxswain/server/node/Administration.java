@@ -130,6 +130,9 @@ final class Administration {
                 core.levels()::raise,
                 core.state()::role,
                 core.state()::auth,
+                core.requests(),
+                core.requests(),
+                core.hashReporter()::currentHash,
                 plaintextClients::recentAddresses,
                 clock))
         .bindService();

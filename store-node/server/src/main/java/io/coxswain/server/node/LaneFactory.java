@@ -1,5 +1,6 @@
 package io.coxswain.server.node;
 
+import io.coxswain.api.etcd.AlarmType;
 import io.coxswain.api.telemetry.TimingPolicy;
 import io.coxswain.server.base.config.NodeConfig;
 import io.coxswain.server.base.version.FormatFile;
@@ -20,8 +21,10 @@ import io.coxswain.server.cluster.monitor.ClusterMonitor;
 import io.coxswain.server.cluster.monitor.CorruptionChecker;
 import io.coxswain.server.cluster.monitor.DiskSpaceMonitor;
 import io.coxswain.server.cluster.monitor.FeatureLevels;
+import io.coxswain.server.cluster.monitor.HashReporter;
 import io.coxswain.server.cluster.monitor.LeadershipNotifier;
 import io.coxswain.server.cluster.monitor.OwnAttributes;
+import io.coxswain.server.cluster.monitor.SnapshotVerification;
 import io.coxswain.server.cluster.monitor.StateFiles;
 import io.coxswain.server.cluster.monitor.TimingFlags;
 import io.coxswain.server.cluster.state.AppliedState;
@@ -63,6 +66,7 @@ final class LaneFactory {
   private final MemberCore.CoreDependencies outside;
   private final ConsensusViews views;
   private final RequestProposer requests;
+  private final SnapshotVerification snapshots;
 
   LaneFactory(
       Environment environment,
@@ -76,6 +80,7 @@ final class LaneFactory {
     this.recovered = recovered;
     this.state = recovered.state();
     this.outside = outside;
+    this.snapshots = new SnapshotVerification(environment.disk(), state::directory);
     this.views = new ConsensusViews(recovered.raft().status(), environment.clock().nanoTime());
     this.requests =
         new RequestProposer(
@@ -339,6 +344,16 @@ final class LaneFactory {
         environment.clock());
   }
 
+  HashReporter hashReporter(Hashes hashes) {
+    return new HashReporter(
+        hashes,
+        snapshots,
+        new HashReporter.Facts(
+            () -> state.alarms().stream().anyMatch(alarm -> alarm.getAlarm() == AlarmType.CORRUPT),
+            state::currentRevision,
+            state::compactedRevision));
+  }
+
   CorruptionChecker corruptionChecker(Hashes hashes) {
     return new CorruptionChecker(
         lanes.corruption(),
@@ -348,6 +363,7 @@ final class LaneFactory {
             hashes,
             outside.peers().calls(),
             requests,
+            snapshots,
             new CorruptionChecker.Facts(
                 () ->
                     state.appliedMetadata().members().members().stream()

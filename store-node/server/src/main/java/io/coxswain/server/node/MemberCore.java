@@ -21,6 +21,7 @@ import io.coxswain.server.cluster.monitor.ClusterMonitor;
 import io.coxswain.server.cluster.monitor.CorruptionChecker;
 import io.coxswain.server.cluster.monitor.DiskSpaceMonitor;
 import io.coxswain.server.cluster.monitor.FeatureLevels;
+import io.coxswain.server.cluster.monitor.HashReporter;
 import io.coxswain.server.cluster.monitor.LeadershipNotifier;
 import io.coxswain.server.cluster.state.AppliedLog;
 import io.coxswain.server.cluster.state.AppliedState;
@@ -88,6 +89,7 @@ public final class MemberCore {
       DiskSpaceMonitor space,
       CorruptionChecker corruption,
       Hashes hashes,
+      HashReporter hashReporter,
       WatchLane watches,
       RequestProposer requests,
       LeadershipRequests leadership,
@@ -148,6 +150,7 @@ public final class MemberCore {
             space,
             factory.corruptionChecker(hashes),
             hashes,
+            factory.hashReporter(hashes),
             factory.watchLane(pacer),
             factory.requestProposer(),
             new LeadershipRequests(lanes.consensus()),

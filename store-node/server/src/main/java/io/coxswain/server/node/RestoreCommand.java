@@ -41,14 +41,18 @@ public final class RestoreCommand {
   ///
   /// @throws StoreFault if the restore fails
   public static String run(RestoreConfig config) {
+    return run(config, Restore.RunningAuth.NONE);
+  }
+
+  static String run(RestoreConfig config, Restore.RunningAuth running) {
     requireNotDirectory(config);
     Path root = Path.of(config.member().dataDir()).toAbsolutePath();
     boolean staged = !config.stage().isEmpty();
     Path dataDir = staged ? root.resolve(DataLayout.STAGED, config.stage()) : root;
     try (Disk.File source = FileDisk.openReadOnly(Path.of(config.file()))) {
       return staged
-          ? describeStaged(stageRestore(source, root, dataDir, config))
-          : describe(restoreInto(source, root, config), root);
+          ? describeStaged(stageRestore(source, root, dataDir, config, running))
+          : describe(restoreInto(source, root, config, running), root);
     } catch (MalformedFile malformed) {
       throw restoreFault(
           config,
@@ -115,15 +119,17 @@ public final class RestoreCommand {
     }
   }
 
-  private static Restore.Restored restoreInto(Disk.File source, Path root, RestoreConfig config)
+  private static Restore.Restored restoreInto(
+      Disk.File source, Path root, RestoreConfig config, Restore.RunningAuth running)
       throws IOException {
     try (Directories directories = Directories.open(root, config.member().walDir())) {
-      return restore(source, directories.disk(), root, config);
+      return restore(source, directories.disk(), root, config, running);
     }
   }
 
   private static Restore.Restored stageRestore(
-      Disk.File source, Path root, Path dataDir, RestoreConfig config) throws IOException {
+      Disk.File source, Path root, Path dataDir, RestoreConfig config, Restore.RunningAuth running)
+      throws IOException {
     try (Cancellation cancellation = Cancellation.installShutdownHook();
         Directories directories = Directories.openForStaging(root)) {
       Disk disk = directories.disk();
@@ -141,7 +147,8 @@ public final class RestoreCommand {
                 new ObservedFile(guarded, _ -> cancellation.throwIfRequested()),
                 new FileDisk(dataDir),
                 dataDir,
-                config);
+                config,
+                running);
         cancellation.throwIfRequested();
       } catch (IOException | RuntimeException failed) {
         if (cancellation.isRequested()) {
@@ -159,7 +166,8 @@ public final class RestoreCommand {
   }
 
   private static Restore.Restored restore(
-      Disk.File source, Disk disk, Path dataDir, RestoreConfig config) throws IOException {
+      Disk.File source, Disk disk, Path dataDir, RestoreConfig config, Restore.RunningAuth running)
+      throws IOException {
     NodeConfig member = config.member();
     MemoryPlan memory = ProcessWorld.memoryPlan();
     try (ExecutorService hasher = BackgroundThreads.newPlatformThreadExecutor("checksum");
@@ -167,7 +175,7 @@ public final class RestoreCommand {
             new RocksStateStores(dataDir, MemoryBudget.of(memory.rocksDbBytes()))) {
       Restore.Restored restored =
           new Restore(disk, stores, memory, MemberCore.configuredTiming(member.timing()))
-              .run(Restore.Request.of(withProgress(source), config, hasher));
+              .run(Restore.Request.of(withProgress(source), config, hasher), running);
       new WalOwner(disk).writeOwnerFiles(new SystemRandomness());
       return restored;
     }
@@ -192,7 +200,7 @@ public final class RestoreCommand {
   private static String describe(Restore.Restored restored, Path dataDir) {
     SnapshotImport.Summary content = restored.content();
     return """
-    Restored into %s: revision %d, keys %d, leases %d, users %d, authentication %s.
+    Restored into %s: revision %d, keys %d, leases %d, %s.
     It is member %x of the new cluster %x; every member must report the same cluster ID.
     """
             .formatted(
@@ -200,8 +208,7 @@ public final class RestoreCommand {
                 content.revision(),
                 content.keys(),
                 content.leases(),
-                content.users(),
-                content.authEnabled() ? "on" : "off",
+                describeAuth(restored),
                 restored.identity().memberId(),
                 restored.identity().clusterId())
         + restored.locked().stream()
@@ -213,18 +220,33 @@ public final class RestoreCommand {
   /// it in a StoreTask's status.
   private static String describeStaged(Restore.Restored restored) {
     SnapshotImport.Summary content = restored.content();
-    return "Restored revision %d, keys %d, leases %d, users %d, authentication %s. The new cluster ID is %x.\n"
+    return "Restored revision %d, keys %d, leases %d, %s. The new cluster ID is %x.\n"
             .formatted(
                 content.revision(),
                 content.keys(),
                 content.leases(),
-                content.users(),
-                content.authEnabled() ? "on" : "off",
+                describeAuth(restored),
                 restored.identity().clusterId())
         + (restored.locked().isEmpty()
             ? ""
             : "The operator gives the users of spec.auth.users their roles back. Other users stay locked until you grant them roles. Previous roles: %s.\n"
                 .formatted(String.join(", ", restored.locked())));
+  }
+
+  /// The operator parses the text for copied users: do not reword it.
+  private static String describeAuth(Restore.Restored restored) {
+    SnapshotImport.Summary content = restored.content();
+    return restored
+        .copiedAuth()
+        .map(copied ->
+            "users %d from the running cluster at auth revision %d, authentication %s"
+                .formatted(
+                    copied.getUsersCount(),
+                    copied.getSummary().getRevision(),
+                    copied.getSummary().getEnabled() ? "on" : "off"))
+        .orElse(
+            "users %d, authentication %s"
+                .formatted(content.users(), content.authEnabled() ? "on" : "off"));
   }
 
   private static StoreFault restoreFault(RestoreConfig config, String reason, String remedy) {

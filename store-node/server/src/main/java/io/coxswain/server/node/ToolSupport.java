@@ -1,6 +1,7 @@
 package io.coxswain.server.node;
 
 import com.google.common.io.Closer;
+import io.coxswain.api.admin.ExportAuthResponse;
 import io.coxswain.server.base.config.ApiVersion;
 import io.coxswain.server.base.config.NodeConfig;
 import io.coxswain.server.base.config.RestoreConfig;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 
 /// The server's interface to `store-node/tools`, which runs the state machine outside a member.
 public final class ToolSupport {
@@ -63,6 +65,18 @@ public final class ToolSupport {
   /// Runs `coxswain-store restore` with these arguments and returns its output.
   public static String restore(List<String> arguments) {
     return RestoreCommand.run(restoreConfig(arguments));
+  }
+
+  /// Like [#restore(List)], but replaces the snapshot's users and roles with those that
+  /// `runningAuth` supplies, if any.
+  public static String restore(
+      List<String> arguments, Supplier<Optional<ExportAuthResponse>> runningAuth) {
+    return RestoreCommand.run(restoreConfig(arguments), runningAuth::get);
+  }
+
+  /// The number of members in the cluster that a restore with these arguments creates.
+  public static int restoredMemberCount(List<String> arguments) {
+    return restoreConfig(arguments).member().bootstrap().cluster().peerUrlsByName().size();
   }
 
   /// Returns a check that throws when the restore staged by these arguments leaves the existing

@@ -99,8 +99,8 @@ final class RouteBudgets {
     add(admin, "Describe DescribeTimingHistory", Budget.SMALL_RESPONSE, "{}");
     add(admin, "WatchLeader", Budget.STREAMS, "{}");
     rootOnly(admin, "SetTiming SetTimingPolicy ChangeMembership TransferLeadership ConfigureSpace");
-    rootOnly(admin, "DescribeAuth RaiseFeatureLevel PutTenant DeleteTenant ListTenants");
-    rootOnly(admin, "ReadCoordination UpdateCoordination");
+    rootOnly(admin, "DescribeAuth ExportAuth RaiseFeatureLevel PutTenant DeleteTenant ListTenants");
+    rootOnly(admin, "ReadCoordination UpdateCoordination DisarmRemovedMember");
     rootOnly("coxswain.admin.v1.Usage/", "SampleTraffic MeasureKeys");
     rootOnly("coxswain.admin.v1.Redirect/", "DrainClients");
     rootOnly(LogGrpc.SERVICE_NAME + "/", "Read");

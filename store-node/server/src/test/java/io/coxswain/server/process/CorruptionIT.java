@@ -10,19 +10,13 @@ import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.ProcessCluster;
 import io.coxswain.harness.Programs;
 import io.coxswain.harness.RealEtcd;
-import io.coxswain.server.base.world.StateStore;
-import io.coxswain.server.base.world.StateStore.Family;
-import io.coxswain.server.storage.rocks.MemoryBudget;
-import io.coxswain.server.storage.rocks.RocksStateStores;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.coxswain.server.storage.rocks.SilentCorruption;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,7 +59,7 @@ class CorruptionIT {
     long last = members.member("a").put("last", "value");
     victim.await("to have everything", () -> victim.status().getHeader().getRevision() >= last);
     victim.kill();
-    changeARecord(directory.resolve("c/data"));
+    SilentCorruption.changeFirstValue(directory.resolve("c/data"));
 
     int ended = victim.log().length();
     victim.start("--feature-gates=InitialCorruptCheck=true");
@@ -96,7 +90,7 @@ class CorruptionIT {
   }
 
   @Test
-  void anIntactMemberThatExitsShowsWhichMemberToReplace() throws Exception {
+  void anIntactMemberStartsOnlyIfAMajorityAgreesWithIt() throws Exception {
     String etcdctl = RealEtcd.program().resolveSibling("etcdctl").toString();
     String check = "--feature-gates=InitialCorruptCheck=true";
     ProcessCluster members = cluster.orElseThrow();
@@ -106,15 +100,21 @@ class CorruptionIT {
     long id = victim.status().getHeader().getMemberId();
     long last = members.settle();
     victim.kill();
-    changeARecord(victim.data());
+    SilentCorruption.changeFirstValue(victim.data());
     victim.start();
     victim.await("to serve", () -> victim.readIndex() == last);
     intact.stop();
+    running.stop();
     Remedies.requireExit(intact, "[STATE_DIFFERS]", check);
+    running.start();
+    running.await("a quorum", () -> running.readIndex() == last);
+    int earlier = intact.log().length();
+    intact.start(check);
+    intact.await("to serve", () -> intact.readIndex() == last);
 
     List<MatchResult> hashes =
         Pattern.compile("(\\w+) has hash (\\d+) at revision (\\d+)")
-            .matcher(intact.log())
+            .matcher(intact.log().substring(earlier))
             .results()
             .limit(3)
             .toList();
@@ -122,7 +122,6 @@ class CorruptionIT {
     List<MatchResult> minority =
         hashes.stream().filter(hash -> Collections.frequency(values, hash.group(2)) == 1).toList();
     assertThat(minority).extracting(hash -> hash.group(1)).containsExactly(Long.toHexString(id));
-    running.await("a quorum", () -> running.readIndex() == last);
     assertThat(
             Programs.output(
                 etcdctl,
@@ -138,7 +137,6 @@ class CorruptionIT {
     MemberRemoveRequest remove = MemberRemoveRequest.newBuilder().setID(id).build();
 
     victim.kill();
-    intact.start(check);
     running.await("to remove the member", () -> running.cluster().memberRemove(remove).hasHeader());
     Remedies.rejoin(members, running, victim, check);
     assertThat(members.settle()).isEqualTo(last);
@@ -150,38 +148,6 @@ class CorruptionIT {
     }
     for (MemberProcess member : cluster.orElseThrow().members()) {
       member.start(flag);
-    }
-  }
-
-  /// Changes the value of the first key ever written, which was flushed long ago.
-  private static void changeARecord(Path data) throws IOException {
-    String state;
-    try (Stream<Path> directories = Files.list(data.resolve("member/state"))) {
-      state =
-          directories
-              .filter(Files::isDirectory)
-              .map(data::relativize)
-              .map(Path::toString)
-              .sorted()
-              .toList()
-              .getLast();
-    }
-    try (RocksStateStores stores = new RocksStateStores(data, MemoryBudget.DEFAULT);
-        StateStore store = stores.open(state)) {
-      byte[] key;
-      byte[] record;
-      try (StateStore.View view = store.view();
-          StateStore.Cursor cursor = view.scan(Family.HISTORY, new byte[0], Optional.empty())) {
-        assertThat(cursor.next()).as("there is a record on disk").isTrue();
-        key = cursor.key().clone();
-        record = cursor.value().clone();
-      }
-      record[record.length - 1] ^= 1; // the last letter of the value
-      try (StateStore.Batch batch = store.newBatch()) {
-        batch.put(Family.HISTORY, key, record);
-        store.write(batch);
-      }
-      store.flush();
     }
   }
 }

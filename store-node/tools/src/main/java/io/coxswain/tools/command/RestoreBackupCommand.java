@@ -13,9 +13,10 @@ import picocli.CommandLine.Mixin;
 final class RestoreBackupCommand implements Callable<Integer> {
   @Mixin RecoveryOptions source = new RecoveryOptions();
   @Mixin RestoreOptions target = new RestoreOptions();
+  @Mixin RunningUsersOptions users = new RunningUsersOptions();
 
   @Override
   public Integer call() throws IOException {
-    return target.restoreFrom(source);
+    return target.restoreFrom(source, users);
   }
 }

@@ -42,6 +42,10 @@ final class RestoreOptions {
 
   /// Restores the snapshot and returns the command's exit code.
   int restoreFrom(SnapshotSource source) throws IOException {
+    return restoreFrom(source, new RunningUsersOptions());
+  }
+
+  int restoreFrom(SnapshotSource source, RunningUsersOptions users) throws IOException {
     Progress progress = new Progress();
     try (Scratch scratch = source.openScratch();
         StatusServer _ =
@@ -51,6 +55,7 @@ final class RestoreOptions {
                     listen.withPort(port),
                     () -> AgentReport.newBuilder().setProgress(progress.current()))) {
       Path file = scratch.file("snapshot");
+      users.validate(restoreArguments(file, 0));
       // Check the free space during the fetch, because the scratch directory may share its file
       // system with a member that is serving.
       SnapshotSource.Fetched fetched =
@@ -59,8 +64,7 @@ final class RestoreOptions {
               ToolSupport.stagingSpaceCheck(restoreArguments(file, 0)));
       List<String> arguments = restoreArguments(file, fetched.revisionsBehind());
       progress.report("writing the data directory");
-      String message =
-          "From %s.\n%s".formatted(fetched.description(), ToolSupport.restore(arguments));
+      String message = "From %s.\n%s".formatted(fetched.description(), users.restore(arguments));
       System.out.print(message);
       writeResult(message);
       return 0;

@@ -27,6 +27,7 @@ package io.coxswain.server.base.disk;
 ///   birth-mark, births      this data directory's ID until a WAL exists; other members' IDs
 ///   converted, snap         mark data converted from etcd, and stop etcd from starting
 ///   reverted                marks that this directory lost entries that peers know it had
+///   verified                names the received snapshot whose data has matched that of all members
 ///   recovered               marks that a quorum recovery ran on this member
 ///   space, disk-was-full    quota and compaction set at run time; cause of the NOSPACE alarm
 /// ```

@@ -1,5 +1,6 @@
 package io.coxswain.server.cluster.bootstrap;
 
+import io.coxswain.api.admin.ExportAuthResponse;
 import io.coxswain.api.backup.ReplayStart;
 import io.coxswain.api.standby.StandbyState;
 import io.coxswain.raft.ConfChange;
@@ -36,6 +37,7 @@ import io.coxswain.server.storage.wal.LogSnapshot;
 import io.coxswain.server.storage.wal.WriteAheadLog;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /// Creates an initial member's data directory from a snapshot file. The entries that add the
@@ -55,8 +57,21 @@ public final class Restore {
   /// The restored member's identity and a summary of its data.
   ///
   /// @param locked the users who have lost their roles
+  /// @param copiedAuth the running cluster's users and roles, if they have replaced the snapshot's
   public record Restored(
-      LogIdentity identity, SnapshotImport.Summary content, List<String> locked) {}
+      LogIdentity identity,
+      SnapshotImport.Summary content,
+      List<String> locked,
+      Optional<ExportAuthResponse> copiedAuth) {}
+
+  /// Reads the users and roles of the running cluster that a restore replaces.
+  public interface RunningAuth {
+    /// Keeps the snapshot's users, as [Request#users] says.
+    RunningAuth NONE = Optional::empty;
+
+    /// Returns empty if the cluster cannot be asked.
+    Optional<ExportAuthResponse> read();
+  }
 
   /// Opens a snapshot.
   public interface Source {
@@ -101,12 +116,19 @@ public final class Restore {
   /// @throws StoreFault `RESTORE_REFUSED` if the directory holds a member
   /// @throws IOException also if the file is malformed
   public Restored run(Request request) throws IOException {
+    return run(request, RunningAuth.NONE);
+  }
+
+  /// Like [#run(Request)], but prefers the running cluster's users and roles to the snapshot's. They
+  /// are read after the import, which can take long.
+  public Restored run(Request request, RunningAuth running) throws IOException {
     begin(disk);
     SnapshotFile file = request.source().open();
     LogIdentity identity;
     NewCluster cluster;
     SnapshotImport.Summary content;
-    List<String> locked;
+    List<String> locked = List.of();
+    Optional<ExportAuthResponse> copiedAuth;
     try (StateStore store = stores.open(new StateDirectory(disk).recoverCurrent(0))) {
       content = importVerified(file, store, request.bumpRevision());
       cluster = deriveCluster(request, file.sha256());
@@ -115,9 +137,14 @@ public final class Restore {
       // that etcd has accepted.
       TenantAccounts.restore(
           store, request.follows() == Follows.ETCD ? List.of() : content.tenants());
+      copiedAuth = running.read();
       try (StateStore.View view = store.view();
           StateStore.Batch batch = store.newBatch()) {
-        locked = resetUsers(new StoredAuth(view), batch, request.users());
+        if (copiedAuth.isPresent()) {
+          new StoredAuth(view).replaceAll(batch, copiedAuth.get());
+        } else {
+          locked = resetUsers(new StoredAuth(view), batch, request.users());
+        }
         switch (request.follows()) {
           case NONE -> {}
           case ETCD -> ImportGate.markFollowing(batch, content.appliedIndex());
@@ -129,7 +156,7 @@ public final class Restore {
     }
     DirectoryIds.registerInitialMembers(disk, cluster);
     finish(disk, initialLevel(content.start()));
-    return new Restored(identity, content, locked);
+    return new Restored(identity, content, locked, copiedAuth);
   }
 
   private SnapshotImport.Summary importVerified(SnapshotFile file, StateStore store, long bump)
@@ -197,7 +224,8 @@ public final class Restore {
           "The snapshot cannot be restored",
           "it has authentication enabled, and the new cluster is not configured for"
               + " authentication",
-          "Set spec.tls and spec.auth in the StoreCluster.");
+          "Set spec.tls and spec.auth in the StoreCluster. If authentication was enabled with"
+              + " etcdctl, set spec.tls and restore.usersFromBackup instead.");
     }
     return switch (wanted) {
       case KEEP, KEEP_IF_OFF -> List.of();

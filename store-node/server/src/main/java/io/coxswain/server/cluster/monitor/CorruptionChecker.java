@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -30,6 +31,9 @@ import org.slf4j.LoggerFactory;
 /// reads and writes through the Raft log. Source: etcd `server/etcdserver/corrupt.go`.
 ///
 /// A comparison that lacks a member's hash is repeated at the next check.
+///
+/// A member that has received a snapshot also compares all data at each check, until all members
+/// agree ([SnapshotVerification]). It raises no alarm unless it is the leader.
 public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
   private static final Logger LOG = LoggerFactory.getLogger(CorruptionChecker.class);
   private static final long NEVER = Long.MAX_VALUE;
@@ -47,9 +51,15 @@ public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
   public sealed interface Event {
     /// The result of a comparison, which is empty if this member could not hash its own data.
     ///
-    /// @param compaction the compacted revision that was compared, or 0 for all data
-    record Compared(long compaction, Optional<HashComparison> found) implements Event {}
+    record Compared(Purpose purpose, Optional<HashComparison> found) implements Event {}
   }
+
+  /// The reasons for a comparison.
+  ///
+  /// @param compaction the compacted revision to compare, or 0 for all data
+  /// @param leads whether this member compares as the leader, and so raises alarms
+  /// @param unverified the state directory that the comparison verifies, if any
+  record Purpose(long compaction, boolean leads, Optional<String> unverified) {}
 
   /// The checker's dependencies.
   ///
@@ -60,6 +70,7 @@ public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
       Hashes hashes,
       PeerCalls peers,
       Proposals proposals,
+      SnapshotVerification snapshots,
       Facts facts) {}
 
   /// The replicated state that the checker reads.
@@ -117,9 +128,9 @@ public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
   @Override
   public void on(Event event) {
     switch (event) {
-      case Event.Compared(long compaction, Optional<HashComparison> found) -> {
+      case Event.Compared(Purpose purpose, Optional<HashComparison> found) -> {
         comparing = false;
-        found.ifPresent(comparison -> onCompared(compaction, comparison));
+        found.ifPresent(comparison -> onCompared(purpose, comparison));
       }
     }
   }
@@ -141,36 +152,47 @@ public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
   @Override
   public void onDeadline() {
     long now = clock.nanoTime();
-    if (!checks.every().isZero() && now - nextFullCheckNanos >= 0) {
+    boolean fullCheck = !checks.every().isZero() && now - nextFullCheckNanos >= 0;
+    if (fullCheck) {
       nextFullCheckNanos = now + checks.every().toNanos();
-      startComparison(0);
     } else {
       nextCompactedCheckNanos = now + checks.compactedEvery().toNanos();
-      long compacted = member.facts().compactedRevision().get();
-      if (compacted > comparedCompaction) {
-        startComparison(compacted);
-      }
+    }
+    boolean leads = member.isLeader().getAsBoolean();
+    Optional<String> unverified = member.snapshots().findUnverified();
+    long compacted = member.facts().compactedRevision().get();
+    if (leads && !fullCheck && compacted > comparedCompaction) {
+      startComparison(new Purpose(compacted, true, Optional.empty()));
+    } else if (unverified.isPresent() || (leads && fullCheck)) {
+      startComparison(new Purpose(0, leads, unverified));
     }
   }
 
-  private void startComparison(long compactedRevision) {
-    if (!member.isLeader().getAsBoolean()) {
-      return;
-    }
+  private void startComparison(Purpose purpose) {
     comparing = true;
     var _ =
-        compareHashes(compactedRevision)
+        compareHashes(purpose.compaction())
             .handle((comparison, failure) ->
                 mailbox.offerUrgent(
                     new Event.Compared(
-                        compactedRevision,
-                        failure == null ? Optional.of(comparison) : Optional.empty())));
+                        purpose, failure == null ? Optional.of(comparison) : Optional.empty())));
   }
 
-  private void onCompared(long compactedRevision, HashComparison comparison) {
-    comparison.corruptMembers().forEach(corruptId -> raiseCorruptAlarm(corruptId, comparison));
+  private void onCompared(Purpose purpose, HashComparison comparison) {
+    Set<Long> corrupt = comparison.corruptMembers();
+    if (purpose.leads()) {
+      // Hashing takes time. An alarm for a member that was removed meanwhile would stop writes
+      // again.
+      List<Long> members = member.facts().members().get();
+      corrupt.stream()
+          .filter(id -> id == HashComparison.WHOLE_CLUSTER || members.contains(id))
+          .forEach(id -> raiseCorruptAlarm(id, comparison));
+    }
     if (comparison.isComplete()) {
-      comparedCompaction = Math.max(comparedCompaction, compactedRevision);
+      comparedCompaction = Math.max(comparedCompaction, purpose.compaction());
+      if (corrupt.isEmpty()) {
+        purpose.unverified().ifPresent(member.snapshots()::recordVerified);
+      }
       LOG.atDebug()
           .addKeyValue("members", comparison.memberCount())
           .log("compared the members' data hashes");

@@ -42,13 +42,11 @@ record HashComparison(int memberCount, Map<Long, KvHashResult> hashes) {
     return corrupt;
   }
 
-  /// Whether another member's comparable hash differs from that of the given member.
-  boolean differsFromAnyPeer(long memberId) {
+  /// Whether a member's hash differs from a comparable one, and no majority shares it.
+  boolean isSuspect(long memberId) {
     KvHashResult own = hashes.get(memberId);
-    return own != null
-        && hashes.values().stream()
-            .anyMatch(other ->
-                revisionRangeOf(other).equals(revisionRangeOf(own)) && other.hash() != own.hash());
+    Set<Long> corrupt = own == null ? Set.of() : corruptMembers(revisionRangeOf(own));
+    return corrupt.contains(memberId) || corrupt.contains(WHOLE_CLUSTER);
   }
 
   /// Each member's hash, with IDs and hashes as etcdctl prints them.

@@ -1,7 +1,8 @@
 /// **Periodic background jobs that check the member or the cluster.**
 ///
 /// - [DiskSpaceMonitor] stops writes before the disk is full, and reclaims space.
-/// - [CorruptionChecker] compares the members' data hashes.
+/// - [CorruptionChecker] compares the members' data hashes, and [HashReporter] lets the operator
+///   compare them.
 /// - [AutoCompactor] compacts old revisions.
 /// - [ClusterMonitor] publishes this member's attributes and maintains the cluster's version, timeouts and alarms.
 /// - [FeatureLevels] raises the feature level.

@@ -63,7 +63,7 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   private volatile Open open;
   private volatile boolean replacing;
 
-  private record Open(StateStore store, MvccStore kv, ReplicatedState state) {}
+  private record Open(String directory, StateStore store, MvccStore kv, ReplicatedState state) {}
 
   /// @param directory the state directory to open
   /// @param configured the timeouts to use until the cluster has replicated any
@@ -101,7 +101,7 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   private Open open(String directory) throws IOException {
     StateStore store = opener.open(directory);
     MvccStore kv = MvccStore.open(store, stats, memory, LeaseRecords::reattach);
-    return new Open(store, kv, ReplicatedState.open(store, kv, neighbours, configured));
+    return new Open(directory, store, kv, ReplicatedState.open(store, kv, neighbours, configured));
   }
 
   /// Switches to the state in another directory. Reads in progress on the old state end safely.
@@ -192,6 +192,11 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   /// Opens a scan of the current store; see [MvccStore#scanStore]. Thread-safe.
   public <S extends Scan> S scanStore(Function<StateStore.View, S> reader) {
     return withState(current -> current.kv.scanStore(reader));
+  }
+
+  /// The state directory in use. Installing a snapshot changes it.
+  public String directory() {
+    return open.directory;
   }
 
   public CoordinationRecord coordination() {

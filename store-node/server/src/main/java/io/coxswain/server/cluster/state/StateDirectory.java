@@ -33,6 +33,11 @@ public final class StateDirectory {
     this.pointer = new AtomicFile(disk, DataLayout.STATE, "CURRENT");
   }
 
+  /// Whether a state directory was created from a snapshot that another member has sent.
+  public static boolean isFromSnapshot(String directory) {
+    return !directory.equals(DataLayout.STATE + "/" + FIRST);
+  }
+
   /// Whether a state directory has ever been made current.
   public boolean exists() throws IOException {
     return pointer.exists();

@@ -1,5 +1,6 @@
 package io.coxswain.server.frontend.admin;
 
+import io.coxswain.api.admin.DataHash;
 import io.coxswain.api.admin.Link;
 import io.coxswain.api.telemetry.Health;
 import io.coxswain.raft.RaftStatus;
@@ -11,7 +12,10 @@ import io.coxswain.server.statemachine.contract.ClusterRole;
 import io.coxswain.server.statemachine.contract.LeaderFeed;
 import io.coxswain.server.statemachine.contract.Leadership;
 import io.coxswain.server.statemachine.contract.Membership;
+import io.coxswain.server.statemachine.contract.Proposals;
+import io.coxswain.server.statemachine.contract.Reads;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -25,6 +29,7 @@ import java.util.function.Supplier;
 /// @param featureLevel the cluster's current feature level
 /// @param raiseFeatureLevel raises the level and returns the resulting one
 /// @param auth supplies the current users and roles; installing a snapshot replaces the instance
+/// @param dataHash the hash of this member's data during a CORRUPT alarm
 /// @param plaintextClients the addresses of clients that recently connected without TLS although it
 ///     is available
 public record AdminBackend(
@@ -45,6 +50,9 @@ public record AdminBackend(
     Function<FeatureLevel, CompletableFuture<FeatureLevel>> raiseFeatureLevel,
     Supplier<ClusterRole> role,
     Supplier<AuthReads> auth,
+    Reads reads,
+    Proposals proposals,
+    Supplier<Optional<DataHash>> dataHash,
     Supplier<List<String>> plaintextClients,
     Clock clock) {
 

@@ -13,6 +13,10 @@ import io.coxswain.api.admin.DescribeRequest;
 import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.admin.DescribeTimingHistoryRequest;
 import io.coxswain.api.admin.DescribeTimingHistoryResponse;
+import io.coxswain.api.admin.DisarmRemovedMemberRequest;
+import io.coxswain.api.admin.DisarmRemovedMemberResponse;
+import io.coxswain.api.admin.ExportAuthRequest;
+import io.coxswain.api.admin.ExportAuthResponse;
 import io.coxswain.api.admin.ListTenantsRequest;
 import io.coxswain.api.admin.ListTenantsResponse;
 import io.coxswain.api.admin.PutTenantRequest;
@@ -32,6 +36,8 @@ import io.coxswain.api.admin.UpdateCoordinationResponse;
 import io.coxswain.api.admin.WatchLeaderRequest;
 import io.coxswain.api.admin.WatchLeaderResponse;
 import io.coxswain.api.error.WireError;
+import io.coxswain.api.etcd.AlarmRequest;
+import io.coxswain.api.etcd.AlarmType;
 import io.coxswain.api.site.CoordinationRecord;
 import io.coxswain.raft.MemberId;
 import io.coxswain.raft.RaftStatus;
@@ -44,6 +50,8 @@ import io.coxswain.server.cluster.timing.TimingFloor;
 import io.coxswain.server.statemachine.apply.ReplayStarts;
 import io.coxswain.server.statemachine.contract.LeaderFeed;
 import io.coxswain.server.statemachine.contract.Membership.Change;
+import io.coxswain.server.statemachine.contract.Proposals;
+import io.coxswain.server.statemachine.contract.RequestKind;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -77,6 +85,16 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     UnaryResponses.send(
         client,
         CompletableFuture.completedFuture(backend.auth().get()).thenApply(AuthDescription::of));
+  }
+
+  @Override
+  public void exportAuth(ExportAuthRequest request, StreamObserver<ExportAuthResponse> client) {
+    UnaryResponses.send(
+        client,
+        backend
+            .reads()
+            .awaitReadIndex()
+            .thenApply(_ -> AuthDescription.export(backend.auth().get())));
   }
 
   @Override
@@ -190,6 +208,38 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
               .withDescription("the request does not specify a change")
               .asRuntimeException();
     };
+  }
+
+  @Override
+  public void disarmRemovedMember(
+      DisarmRemovedMemberRequest request, StreamObserver<DisarmRemovedMemberResponse> client) {
+    UnaryResponses.send(
+        client,
+        backend
+            .reads()
+            .awaitReadIndex()
+            .thenCompose(_ -> disarmIfRemoved(request.getMemberId()))
+            .thenApply(_ -> DisarmRemovedMemberResponse.getDefaultInstance()));
+  }
+
+  private CompletableFuture<Proposals.Applied> disarmIfRemoved(long id) {
+    if (id == MemberId.NONE) {
+      return failedFuture(Status.INVALID_ARGUMENT, "the request does not specify a member");
+    }
+    if (backend.membership().current().members().stream().anyMatch(member -> member.id() == id)) {
+      return failedFuture(
+          Status.FAILED_PRECONDITION,
+          "member %s is in the member list; remove it first".formatted(MemberId.format(id)));
+    }
+    return backend
+        .proposals()
+        .propose(
+            RequestKind.ALARM,
+            AlarmRequest.newBuilder()
+                .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
+                .setMemberID(id)
+                .setAlarm(AlarmType.CORRUPT)
+                .build());
   }
 
   @Override

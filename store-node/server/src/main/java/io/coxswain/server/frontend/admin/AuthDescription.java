@@ -3,6 +3,7 @@ package io.coxswain.server.frontend.admin;
 import com.google.protobuf.ByteString;
 import io.coxswain.api.admin.AuthSummary;
 import io.coxswain.api.admin.DescribeAuthResponse;
+import io.coxswain.api.admin.ExportAuthResponse;
 import io.coxswain.api.admin.User;
 import io.coxswain.api.auth.Role;
 import io.coxswain.api.etcd.AuthRoleGetRequest;
@@ -10,7 +11,7 @@ import io.coxswain.server.base.fault.RequestFailed;
 import io.coxswain.server.statemachine.auth.AuthReads;
 import java.util.Optional;
 
-/// Converts all users and roles to the admin API's messages, without password hashes.
+/// Converts all users and roles to the admin API's messages.
 final class AuthDescription {
   private AuthDescription() {}
 
@@ -21,6 +22,16 @@ final class AuthDescription {
         .build();
   }
 
+  /// Returns the stored records, which include the password hashes.
+  static ExportAuthResponse export(AuthReads auth) {
+    return ExportAuthResponse.newBuilder()
+        .setSummary(summary(auth))
+        .addAllUsers(auth.storedUsers())
+        .addAllRoles(auth.storedRoles())
+        .build();
+  }
+
+  /// Omits the password hashes.
   static DescribeAuthResponse of(AuthReads auth) {
     // Read the auth revision first. If users or roles change during this method, the caller sees an
     // outdated revision and fetches the description again.

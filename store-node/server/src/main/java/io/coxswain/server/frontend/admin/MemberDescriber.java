@@ -35,6 +35,7 @@ final class MemberDescriber {
     if (coordination.getVersion() != 0) {
       response.setCoordination(coordination);
     }
+    backend.dataHash().get().ifPresent(response::setDataHash);
     return response
         .setIdentity(identity())
         .setRaft(raftStatus(raft))

@@ -25,6 +25,7 @@ public final class PeerAdmin {
           AdminGrpc.getReadCoordinationMethod(),
           AdminGrpc.getUpdateCoordinationMethod(),
           AdminGrpc.getChangeMembershipMethod(),
+          AdminGrpc.getDisarmRemovedMemberMethod(),
           AdminGrpc.getTransferLeadershipMethod(),
           AdminGrpc.getSetTimingMethod(),
           AdminGrpc.getSetTimingPolicyMethod(),

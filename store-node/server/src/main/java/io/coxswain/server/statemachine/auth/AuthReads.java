@@ -1,6 +1,8 @@
 package io.coxswain.server.statemachine.auth;
 
 import com.google.protobuf.ByteString;
+import io.coxswain.api.auth.Role;
+import io.coxswain.api.auth.User;
 import io.coxswain.api.etcd.AuthRoleGetRequest;
 import io.coxswain.api.etcd.AuthRoleGetResponse;
 import io.coxswain.api.etcd.AuthRoleListResponse;
@@ -26,6 +28,12 @@ public interface AuthReads {
 
   /// Returns a user's stored password hash; empty if there is no such user.
   Optional<Password> password(String user);
+
+  /// Copies all user records, with their password hashes.
+  List<User> storedUsers();
+
+  /// Copies all role records.
+  List<Role> storedRoles();
 
   /// Returns the simple tokens that logins have created.
   SimpleTokens tokens();

@@ -140,6 +140,16 @@ public final class AuthStore implements AuthReads {
   }
 
   @Override
+  public List<User> storedUsers() {
+    return List.copyOf(users.all());
+  }
+
+  @Override
+  public List<Role> storedRoles() {
+    return List.copyOf(roles.all());
+  }
+
+  @Override
   public SimpleTokens tokens() {
     return tokens;
   }

@@ -1,6 +1,7 @@
 package io.coxswain.server.statemachine.auth;
 
 import com.google.protobuf.ByteString;
+import io.coxswain.api.admin.ExportAuthResponse;
 import io.coxswain.api.auth.Role;
 import io.coxswain.api.auth.User;
 import io.coxswain.api.auth.UserAddOptions;
@@ -80,6 +81,21 @@ public final class StoredAuth {
             0,
             batch);
     return locked;
+  }
+
+  /// Replaces all users and roles, and the authentication setting, with those of another cluster.
+  /// The auth revision ends above those of both clusters, so that every client logs in again.
+  public void replaceAll(StateStore.Batch batch, ExportAuthResponse other) {
+    store.storedUsers().forEach(user -> store.users.delete(batch, user.getName()));
+    store.storedRoles().forEach(role -> store.roles.delete(batch, role.getName()));
+    other.getUsersList().forEach(user -> restore(batch, user));
+    other.getRolesList().forEach(role -> restore(batch, role));
+    restoreRevision(batch, Math.max(store.revision(), other.getSummary().getRevision()) + 1);
+    if (other.getSummary().getEnabled()) {
+      markAuthEnabled(batch);
+    } else {
+      batch.delete(Family.AUTH, AuthStore.ENABLED);
+    }
   }
 
   /// Stores authentication as enabled.

@@ -1,8 +1,10 @@
 package io.coxswain.server.cluster.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.MessageLite;
+import io.coxswain.api.admin.DataHash;
 import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.etcd.AlarmRequest;
@@ -12,15 +14,19 @@ import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.server.base.config.NodeConfig.Checks;
 import io.coxswain.server.base.fault.RequestFailed;
+import io.coxswain.server.base.fault.StoreFault;
 import io.coxswain.server.base.lane.Crank;
 import io.coxswain.server.base.world.FakeClock;
 import io.coxswain.server.cluster.forward.PeerCalls;
+import io.coxswain.server.sim.SeededRandomness;
+import io.coxswain.server.sim.SimulatedDisk;
 import io.coxswain.server.statemachine.contract.Caller;
 import io.coxswain.server.statemachine.contract.Membership.Change;
 import io.coxswain.server.statemachine.contract.Proposals;
 import io.coxswain.server.statemachine.contract.RequestKind;
 import io.coxswain.server.statemachine.lease.LeaseReads.TimeToLive;
 import io.coxswain.server.storage.mvcc.KvHashResult;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,7 +35,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,9 +64,18 @@ class CorruptionCheckerTest {
   private final List<Long> compared = new ArrayList<>();
 
   private final List<Long> accused = new ArrayList<>();
+  private final SimulatedDisk disk = new SimulatedDisk(new SeededRandomness(1));
+  private List<Long> members = List.of(SELF, SECOND, THIRD);
+  private String directory = "member/state/0000000000000000";
+  private Runnable whileAsking = () -> {};
   private boolean leads = true;
   private boolean readable = true;
   private long compactRevision = -1;
+
+  @BeforeEach
+  void createTheDataDirectory() throws IOException {
+    disk.createDirectories("member");
+  }
 
   private void run(Checks checks) {
     crank.run(
@@ -68,10 +87,15 @@ class CorruptionCheckerTest {
                 this::hash,
                 new Others(),
                 this::propose,
-                new CorruptionChecker.Facts(
-                    () -> List.of(SELF, SECOND, THIRD), () -> alarms, () -> compactRevision)),
+                snapshots(),
+                new CorruptionChecker.Facts(() -> members, () -> alarms, () -> compactRevision)),
             checks,
             clock));
+  }
+
+  /// Each instance reads the disk, like a member that has restarted.
+  private SnapshotVerification snapshots() {
+    return new SnapshotVerification(disk, () -> directory);
   }
 
   private CompletableFuture<KvHashResult> hash(long revision) {
@@ -196,6 +220,111 @@ class CorruptionCheckerTest {
     assertThat(compared).containsExactly(0L, 0L, 0L, 10L, 0L);
   }
 
+  @ParameterizedTest(name = "second: {0}, third: {1}")
+  @CsvSource({
+    "same, same, true",
+    "same, other, false",
+    "same, silent, false",
+    "same, elsewhere, false"
+  })
+  void aSnapshotIsVerifiedOnlyIfAllMembersAgree(String second, String third, boolean verified) {
+    leads = false;
+    compactRevision = 0;
+    directory = "member/state/0000000000000009";
+    say(SECOND, second);
+    say(THIRD, third);
+    run(COMPACTIONS_ONLY);
+
+    aWhile();
+    aWhile();
+
+    assertThat(snapshots().findUnverified().isEmpty()).isEqualTo(verified);
+    assertThat(compared).isEqualTo(verified ? List.of(0L) : List.of(0L, 0L));
+    assertThat(accused).as("a follower raises no alarm").isEmpty();
+  }
+
+  @Test
+  void aSnapshotThatArrivesDuringTheComparisonStaysUnverified() {
+    compactRevision = 0;
+    directory = "member/state/0000000000000009";
+    all(HASH);
+    whileAsking = () -> directory = "member/state/000000000000000a";
+    run(COMPACTIONS_ONLY);
+
+    aWhile();
+    assertThat(snapshots().findUnverified()).contains(directory);
+    aWhile();
+    assertThat(snapshots().findUnverified()).isEmpty();
+  }
+
+  @Test
+  void aMemberThatIsRemovedDuringTheComparisonGetsNoAlarm() {
+    compactRevision = 10;
+    say(SECOND, "same");
+    say(THIRD, "other");
+    whileAsking = () -> members = List.of(SELF, SECOND);
+    run(COMPACTIONS_ONLY);
+
+    aWhile();
+
+    assertThat(compared).containsExactly(10L);
+    assertThat(accused).isEmpty();
+  }
+
+  @ParameterizedTest(name = "second: {0}, third: {1}")
+  @CsvSource({
+    "same, other, false",
+    "same, silent, false",
+    "elsewhere, silent, false",
+    "other, other, true",
+    "other, silent, true",
+    "other, another, true"
+  })
+  void theInitialCheckStopsAMemberThatDiffersWithoutAMajority(
+      String second, String third, boolean stops) {
+    say(SECOND, second);
+    say(THIRD, third);
+    answers.put(SELF, answer(HASH, compactRevision));
+    var comparison = CompletableFuture.completedFuture(new HashComparison(3, answers));
+
+    Throwable stopped =
+        catchThrowable(
+            () -> InitialCorruptionCheck.requireMatchingHashes(SELF, comparison, Duration.ZERO));
+
+    assertThat(stopped instanceof StoreFault).isEqualTo(stops);
+  }
+
+  @Test
+  void theReportedHashFollowsTheAlarmAndTheData() {
+    AtomicBoolean alarm = new AtomicBoolean();
+    AtomicLong revision = new AtomicLong(5);
+    HashReporter reporter =
+        new HashReporter(
+            this::hash,
+            snapshots(),
+            new HashReporter.Facts(alarm::get, revision::get, () -> compactRevision));
+    Supplier<DataHash> polled =
+        () -> {
+          assertThat(reporter.currentHash()).as("an outdated hash").isEmpty();
+          return reporter.currentHash().orElseThrow();
+        };
+    assertThat(reporter.currentHash()).isEmpty();
+    assertThat(compared).as("no hashing without the alarm").isEmpty();
+
+    alarm.set(true);
+    readable = false;
+    assertThat(reporter.currentHash()).isEmpty();
+    readable = true;
+    assertThat(polled.get().getUnverifiedSnapshot()).isFalse();
+    assertThat(reporter.currentHash()).isPresent();
+    assertThat(compared).containsExactly(5L, 5L);
+
+    revision.set(6);
+    assertThat(polled.get().getRevision()).isEqualTo(6);
+    directory = "member/state/0000000000000009";
+    assertThat(polled.get().getUnverifiedSnapshot()).isTrue();
+  }
+
   @Test
   void withoutFlagsNothingIsCompared() {
     compactRevision = 10;
@@ -218,6 +347,7 @@ class CorruptionCheckerTest {
 
     @Override
     public CompletableFuture<KvHashResult> requestHash(long member, long revision, Duration own) {
+      whileAsking.run();
       KvHashResult found = answers.get(member);
       return found == null
           ? CompletableFuture.failedFuture(new RequestFailed(WireError.NO_LEADER))

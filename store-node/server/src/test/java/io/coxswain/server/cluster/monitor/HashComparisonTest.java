@@ -19,14 +19,15 @@ class HashComparisonTest {
     HashComparison all = new HashComparison(3, Map.of(1L, RIGHT, 2L, AHEAD, 3L, RIGHT));
     assertThat(all.corruptMembers()).isEmpty();
     assertThat(all.isComplete()).isTrue();
-    assertThat(all.differsFromAnyPeer(1)).isFalse();
+    assertThat(all.isSuspect(1)).isFalse();
   }
 
   @Test
   void whoDiffersFromAMajorityIsWrongWhoeverAsked() {
     HashComparison two = new HashComparison(3, Map.of(1L, WRONG, 2L, RIGHT, 3L, RIGHT));
     assertThat(two.corruptMembers()).containsExactly(1L);
-    assertThat(two.differsFromAnyPeer(2)).isTrue();
+    assertThat(two.isSuspect(1)).isTrue();
+    assertThat(two.isSuspect(2)).isFalse();
     assertThat(
             new HashComparison(
                     5, Map.of(1L, RIGHT, 2L, WRONG, 3L, RIGHT, 4L, OTHERWISE_WRONG, 5L, RIGHT))
@@ -50,6 +51,6 @@ class HashComparisonTest {
     assertThat(mixed.corruptMembers()).isEmpty();
     assertThat(mixed.isComplete()).as("it is compared again").isFalse();
     assertThat(new HashComparison(3, Map.of(1L, RIGHT, 2L, RIGHT)).isComplete()).isFalse();
-    assertThat(mixed.differsFromAnyPeer(3)).isFalse();
+    assertThat(mixed.isSuspect(3)).isFalse();
   }
 }

@@ -294,6 +294,9 @@ class AdminServiceTest {
         CompletableFuture::completedFuture,
         () -> ClusterRole.PRIMARY,
         AuthStore::new,
+        new FakeMember(),
+        new FakeMember(),
+        Optional::empty,
         List::of,
         clock);
   }
