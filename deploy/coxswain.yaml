@@ -1001,6 +1001,13 @@ spec:
                         \ be combined with backup, storage, clusterId or file"
                       rule: "!has(self.failedEntry) || !(has(self.backup) || has(self.storage)\
                         \ || has(self.clusterId) || has(self.file))"
+                  usersFromBackup:
+                    description: "Whether to restore the backup's users, passwords,\
+                      \ roles and authentication setting, including access that was\
+                      \ revoked since. The operator then applies spec.auth. Default:\
+                      \ false, which keeps those of the running cluster, or revokes\
+                      \ all roles if no cluster runs."
+                    type: "boolean"
                 type: "object"
               site:
                 description: "Makes this StoreCluster one site of a cluster that spans\
@@ -2828,6 +2835,13 @@ spec:
                         \ be combined with backup, storage, clusterId or file"
                       rule: "!has(self.failedEntry) || !(has(self.backup) || has(self.storage)\
                         \ || has(self.clusterId) || has(self.file))"
+                  usersFromBackup:
+                    description: "Whether to restore the backup's users, passwords,\
+                      \ roles and authentication setting, including access that was\
+                      \ revoked since. The operator then applies spec.auth. Default:\
+                      \ false, which keeps those of the running cluster, or revokes\
+                      \ all roles if no cluster runs."
+                    type: "boolean"
                 type: "object"
               takeOwnership:
                 description: "Makes this site the owner, whose spec sets the users,\

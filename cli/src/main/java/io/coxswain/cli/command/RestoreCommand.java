@@ -50,6 +50,13 @@ final class RestoreCommand extends Subcommand {
   @Option(names = "--revision", paramLabel = "N", description = "Restore exactly this revision.")
   @Nullable Long revision;
 
+  @Option(
+      names = "--users-from-backup",
+      description =
+          "Also restore the backup's users, passwords and roles, including access that was revoked"
+              + " since. Default: keep those of the running cluster.")
+  boolean usersFromBackup;
+
   @Mixin PrefixRestoreOptions prefix = new PrefixRestoreOptions();
   @Mixin Consent consent = new Consent();
   @Mixin Requests requests = new Requests();
@@ -80,7 +87,9 @@ final class RestoreCommand extends Subcommand {
           cluster,
           terminal(),
           "restore",
-          StoreTaskSpec.restore(cluster.names().name(), buildRestoreSpec()));
+          StoreTaskSpec.restore(
+              cluster.names().name(),
+              buildRestoreSpec().withUsersFromBackup(usersFromBackup ? true : null)));
       if (!requests.noWait) {
         terminal()
             .printProgress(
@@ -92,6 +101,9 @@ final class RestoreCommand extends Subcommand {
   }
 
   private int restorePrefix() throws IOException, InterruptedException {
+    if (usersFromBackup) {
+      throw new UserError("--prefix restores only keys; remove --users-from-backup.");
+    }
     if (backup != null || requests.noWait || (time == null) == (revision == null)) {
       throw new UserError(
           "--prefix takes exactly one of --time and --revision, and neither --backup nor"

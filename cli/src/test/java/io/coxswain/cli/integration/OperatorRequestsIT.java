@@ -77,6 +77,7 @@ class OperatorRequestsIT {
           restart config config-2 config-0                       | restart: {members: [config-2, config-0]}
           replace config config-1 --yes                          | replaceMember: {member: config-1}
           restore config --yes --backup newer                    | restore: {from: {backup: newer}}
+          restore config --yes --revision 15 --users-from-backup | restore: {at: {revision: 15}, usersFromBackup: true}
           restore config --yes --revision 15                     | restore: {at: {revision: 15}}
           restore config --yes --time 2020-01-01T13:00:00+01:00  | restore: {at: {time: "2020-01-01T12:00:00Z"}}
           """)

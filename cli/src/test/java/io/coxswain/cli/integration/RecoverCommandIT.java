@@ -36,7 +36,11 @@ class RecoverCommandIT {
 
   private void loseQuorum() {
     cluster.update(
-        "status: {conditions: [{type: Available, status: 'False', reason: QuorumLost}]}");
+        """
+        status:
+          clusterId: c0
+          conditions: [{type: Available, status: 'False', reason: QuorumLost}]
+        """);
   }
 
   private void recovered(int voters, String progress) {
@@ -88,7 +92,7 @@ class RecoverCommandIT {
         .contains(DONE, "coxswain.dev/accept-cluster-id=c1");
     assertThat(writes()).containsExactly(TASKS);
     assertThat(cluster.api.writes().getFirst().json().path("spec"))
-        .isEqualTo(yaml("cluster: config\nclusterId: c1\nrecoverQuorum: {survivor: config-2}"));
+        .isEqualTo(yaml("cluster: config\nclusterId: c0\nrecoverQuorum: {survivor: config-2}"));
   }
 
   @Test

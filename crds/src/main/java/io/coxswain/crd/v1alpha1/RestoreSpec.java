@@ -27,8 +27,24 @@ public record RestoreSpec(
             "Amount to add to the restored revision. Earlier revisions are marked compacted, so"
                 + " that no client sees a revision twice. 0 keeps revisions and history. Default:"
                 + " 1000000000.")
-        @Min(0) @Max(1e15) @Nullable Long bumpRevision)
+        @Min(0) @Max(1e15) @Nullable Long bumpRevision,
+    @JsonPropertyDescription(
+            "Whether to restore the backup's users, passwords, roles and authentication setting,"
+                + " including access that was revoked since. The operator then applies spec.auth."
+                + " Default: false, which keeps those of the running cluster, or revokes all roles"
+                + " if no cluster runs.")
+        @Nullable Boolean usersFromBackup)
     implements RestoreSpecBuilder.With {
+
+  /// Creates a spec without `usersFromBackup`.
+  ///
+  /// @deprecated Use [RestoreSpecBuilder].
+  @Deprecated(since = "0.5.0")
+  @SuppressWarnings("InlineMeSuggester")
+  public RestoreSpec(@Nullable From from, @Nullable At at, @Nullable Long bumpRevision) {
+    this(from, at, bumpRevision, null);
+  }
+
   /// The source of a restore.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)

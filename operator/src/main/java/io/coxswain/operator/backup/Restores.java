@@ -1,7 +1,6 @@
 package io.coxswain.operator.backup;
 
 import io.coxswain.api.backup.AgentReport;
-import io.coxswain.crd.v1alpha1.AuthSpec;
 import io.coxswain.crd.v1alpha1.RecoveryStatus;
 import io.coxswain.crd.v1alpha1.RestoreStatus;
 import io.coxswain.crd.v1alpha1.RestoreStatus.Phase;
@@ -66,7 +65,7 @@ public final class Restores {
                     view.uid(),
                     spec.startsAsStandby() ? spec.standby() : spec.restore(),
                     spec.backup(),
-                    usersFlag(view),
+                    RestoredUsers.defaultFlag(view),
                     BootstrapSpecFingerprints.fingerprint(spec))))
         : Optional.empty();
   }
@@ -74,17 +73,6 @@ public final class Restores {
   /// Derives the ID of a restore from its StoreTask or spec.
   public static String deriveRestoreId(Object cause) {
     return Fingerprint.of(cause).substring(0, ID_LETTERS);
-  }
-
-  /// The value of `coxswain-store restore --users`. An import keeps etcd's users. If etcd has
-  /// authentication enabled, the import is accepted only with TLS, because the operator
-  /// authenticates with a certificate.
-  public static String usersFlag(ClusterView view) {
-    AuthSpec auth = view.spec().auth();
-    if (Imports.isImporting(view) || auth == null) {
-      return Imports.isImporting(view) && view.spec().tls() != null ? "keep" : "keep-if-off";
-    }
-    return auth.judgesCallers() ? "lock" : "lock-and-off";
   }
 
   /// The source of a restore. It is empty only if the restore is known to be cancelled, because its

@@ -6,6 +6,7 @@ import io.coxswain.crd.v1alpha1.RestoreStatusBuilder;
 import io.coxswain.operator.assess.BootstrapSpecFingerprints;
 import io.coxswain.operator.assess.rollout.WantedVersion;
 import io.coxswain.operator.backup.RestoreSource;
+import io.coxswain.operator.backup.RestoredUsers;
 import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.backup.Staging;
 import io.coxswain.operator.decision.Decision;
@@ -120,13 +121,20 @@ final class RestoreFirstMember implements Rule {
     Optional<AuxiliaryPodView> pod = Staging.restorePod(view, restore.id());
     boolean unstaged =
         restore.taskUid() != null && pod.filter(Staging::hasFinishedOnlinePhase).isEmpty();
-    if (unstaged
-        && Staging.mayBeServing(view)
-        && view.statefulSet().filter(set -> set.replicas() > 0).isPresent()) {
+    boolean serving =
+        Staging.mayBeServing(view)
+            && view.statefulSet().filter(set -> set.replicas() > 0).isPresent();
+    if (serving && unstaged) {
       return endRestore(
           restore,
           Phase.FAILED,
           "the cluster is serving, but the backup is not staged; create the StoreTask again");
+    }
+    if (serving && pod.filter(found -> RestoredUsers.areOutdated(view, found)).isPresent()) {
+      return endRestore(
+          restore,
+          Phase.FAILED,
+          "users or roles have changed since the backup was staged; create the StoreTask again");
     }
     return stopMembers(view, pod.filter(AuxiliaryPodView::hasSucceeded).isPresent())
         .or(() -> provideVolume(view))

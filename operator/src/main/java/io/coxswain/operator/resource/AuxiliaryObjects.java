@@ -9,6 +9,7 @@ import io.coxswain.operator.backup.BackupSchedule;
 import io.coxswain.operator.backup.Backups;
 import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.backup.RestoreSource;
+import io.coxswain.operator.backup.RestoredUsers;
 import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.backup.Staging;
 import io.coxswain.operator.view.AuxiliaryPod;
@@ -167,6 +168,9 @@ public final class AuxiliaryObjects {
     AuxiliaryPodBuilder builder = restoreFrom(view, source);
     var _ =
         builder.mountPvc(names.volumeClaimTemplate(), names.volume(first), StoreContainer.MOUNT);
+    if (source instanceof RestoreSource.Stored && RestoredUsers.comeFromCluster(view, restore)) {
+      builder.addMemberEndpoint("users-from");
+    }
     builder
         .flags
         .add("result-file", "/dev/termination-log")
@@ -177,7 +181,9 @@ public final class AuxiliaryObjects {
         .add("name", first)
         .add("initial-cluster", InitialCluster.of(view, List.of(first)))
         .add("initial-cluster-token", restore.id())
-        .add("users", source instanceof RestoreSource.Stored ? Restores.usersFlag(view) : "keep")
+        .add(
+            "users",
+            source instanceof RestoreSource.Stored ? RestoredUsers.flag(view, restore) : "keep")
         .add("importing", Imports.isImporting(view));
     builder.pod.withRestartPolicy("OnFailure");
     if (Imports.isImporting(view)) {

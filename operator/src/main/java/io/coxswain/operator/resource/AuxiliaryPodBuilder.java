@@ -185,17 +185,24 @@ final class AuxiliaryPodBuilder {
     mountSecret("remote-credentials", spec.credentialsSecretName(), "");
   }
 
-  /// Adds the members' endpoint and the operator's credentials.
+  /// Adds the members' endpoint, the operator's credentials, and the token for its requests.
   void addMemberAccess() {
+    addMemberEndpoint("endpoints");
+    if (AuxiliaryAccess.usesTls(view)) {
+      flags.add("request-token-from", StorePorts.MOUNTS + "credentials/" + SecretView.KEY);
+    }
+  }
+
+  /// Passes the members' endpoint in a flag, and mounts the operator's credentials.
+  void addMemberEndpoint(String flag) {
     ClusterNames names = view.names();
     boolean tls = AuxiliaryAccess.usesTls(view);
     flags.add(
-        "endpoints",
+        flag,
         "%s://%s:%d".formatted(tls ? "https" : "http", names.peerHost(), ClusterNames.CLIENT_PORT));
     if (tls) {
       flags.add("server-name", names.clientHost());
       mountSecret("credentials", names.operatorSecret(), "");
-      flags.add("request-token-from", StorePorts.MOUNTS + "credentials/" + SecretView.KEY);
     }
   }
 

@@ -49,7 +49,9 @@ final class NetworkPolicies {
     clients.add(members);
     if (view.spec().backup() != null
         || view.spec().standby() != null
-        || Imports.isImporting(view)) {
+        || Imports.isImporting(view)
+        || view.tasks().orElse(List.of()).stream()
+            .anyMatch(task -> task.spec().restore() != null)) {
       clients.add(podSelectorPeer(auxiliaryPods).build());
     }
     settings.operatorNamespace().map(NetworkPolicies::operatorPeer).ifPresent(clients::add);

@@ -12,6 +12,7 @@ import io.coxswain.operator.assess.volume.TerminatingVolumes;
 import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.backup.RestoreSource;
 import io.coxswain.operator.backup.RestoreTime;
+import io.coxswain.operator.backup.RestoredUsers;
 import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.backup.Staging;
 import io.coxswain.operator.backup.Standbys;
@@ -122,6 +123,13 @@ record RestoreTask(String uid, RestoreSpec spec) implements TaskOperation {
   }
 
   private static TaskVerdict checkStaging(ClusterView view, AuxiliaryPodView pod) {
+    if (RestoredUsers.areOutdated(view, pod)) {
+      return new TaskVerdict.Next(
+          new Decision.Act(
+              new Step.DeleteRestorePod(pod.pod()),
+              Reason.TASK_IN_PROGRESS,
+              "users or roles have changed since the backup was staged; staging it again"));
+    }
     if (Staging.hasFinishedOnlinePhase(pod)) {
       return start(view, "the backup is valid; stopping all members to restore the cluster");
     }

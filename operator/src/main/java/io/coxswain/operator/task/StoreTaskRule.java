@@ -152,7 +152,7 @@ public final class StoreTaskRule implements Rule {
             actual == null
                 ? "spec.clusterId is %s, but this cluster has no status.clusterId yet. Nothing was changed. If this is the right cluster, create the task without clusterId"
                     .formatted(wanted)
-                : "spec.clusterId is %s, but this cluster's ID is %s. Nothing was changed. Check the kubectl context and the namespace; a restore or quorum recovery also changes the ID"
+                : "spec.clusterId is %s, but this cluster's ID is %s. Nothing was changed. Check the context and the namespace; a restore or quorum recovery also changes the ID"
                     .formatted(wanted, actual));
   }
 

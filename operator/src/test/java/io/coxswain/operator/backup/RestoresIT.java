@@ -54,6 +54,7 @@ class RestoresIT {
     return new RestoreSpec(
         RestoreSpecFromBuilder.builder().storage(STORAGE).build(),
         new RestoreSpec.At(null, revision),
+        null,
         null);
   }
 

@@ -111,6 +111,7 @@ final class ModelRestoreFaults {
         new RestoreSpec(
             RestoreSpecFromBuilder.builder().storage(STORAGE).build(),
             new RestoreSpec.At(null, revision),
+            null,
             null);
     cluster.tasks.ask(
         "restore-at-" + cluster.upMillis,

@@ -2,6 +2,7 @@ package io.coxswain.operator.model;
 
 import io.coxswain.operator.observe.ModelSidecar;
 import io.coxswain.operator.observe.ObservedRestorePod;
+import io.coxswain.operator.storeclient.AuthState;
 import io.coxswain.operator.view.AuxiliaryView.AuxiliaryPodView;
 import io.coxswain.operator.view.VolumeView;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -70,9 +71,18 @@ final class ModelRestorePod {
       status.fail("The directory cannot be used, because it is locked. [DATA_DIR_IN_USE]");
     } else {
       ended = true;
-      status.succeed();
+      status.succeed(result());
     }
     return ended;
+  }
+
+  /// `RestoredUsersIT` checks the same words with the real command.
+  private String result() {
+    AuthState.Summary auth = cluster.users.state().summary();
+    return flags.stream().anyMatch(flag -> flag.startsWith("--users-from="))
+        ? "users 1 from the running cluster at auth revision %d, authentication %s."
+            .formatted(auth.revision(), auth.enabled() ? "on" : "off")
+        : "restored";
   }
 
   private long memoryLimit() {

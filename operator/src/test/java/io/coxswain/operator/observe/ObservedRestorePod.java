@@ -44,8 +44,8 @@ public final class ObservedRestorePod {
     set("Running", new ContainerState(new ContainerStateRunning(), null, null), null);
   }
 
-  public void succeed() {
-    set(sidecar ? "Running" : "Succeeded", exit(0, "restored"), null);
+  public void succeed(String result) {
+    set(sidecar ? "Running" : "Succeeded", exit(0, result), null);
   }
 
   /// The container exits, and waits for its restart.
