@@ -60,6 +60,7 @@ nav:
           - docs/runbooks/restore-elsewhere.md
           - docs/runbooks/more-memory.md
           - docs/runbooks/sick-member.md
+          - docs/runbooks/data-differs.md
   - Reference:
       - docs/reference/storecluster.md
       - docs/reference/storetask.md

@@ -8,7 +8,6 @@ import io.coxswain.raft.Entry;
 import io.coxswain.server.storage.wal.PoisonEntry;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +27,9 @@ class ApplyFailedTest {
       TestBed.type("kubectl wait pod config-0 config-1 config-2 --for=delete --timeout=5m");
       Entry poison =
           PoisonEntry.append(
-              store.volumes().stream().map(claim -> dataDirectory(kubernetes, claim)).toList());
+              store.volumes().stream()
+                  .map(claim -> TestBed.dataDirectory(kubernetes, claim))
+                  .toList());
       store.patch("{\"spec\":{\"replicas\":3}}");
 
       String entry = "{index: %d, term: %d}".formatted(poison.index(), poison.term());
@@ -46,20 +47,5 @@ class ApplyFailedTest {
     return StoreUnderTest.condition(status, "Stalled")
         .filter(found -> found.status().equals("True") && found.message().contains(words))
         .isPresent();
-  }
-
-  /// The local test cluster keeps volumes in directories of this machine.
-  private static Path dataDirectory(KubernetesClient kubernetes, String claim) {
-    String volume =
-        kubernetes
-            .persistentVolumeClaims()
-            .inNamespace(TestBed.NAMESPACE)
-            .withName(claim)
-            .get()
-            .getSpec()
-            .getVolumeName();
-    return Path.of(
-        kubernetes.persistentVolumes().withName(volume).get().getSpec().getLocal().getPath(),
-        "data");
   }
 }

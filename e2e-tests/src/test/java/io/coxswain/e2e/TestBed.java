@@ -93,6 +93,21 @@ final class TestBed {
         .text();
   }
 
+  /// A member's data directory. The local test cluster keeps volumes in directories of this machine.
+  static Path dataDirectory(KubernetesClient kubernetes, String claim) {
+    String volume =
+        kubernetes
+            .persistentVolumeClaims()
+            .inNamespace(NAMESPACE)
+            .withName(claim)
+            .get()
+            .getSpec()
+            .getVolumeName();
+    return Path.of(
+        kubernetes.persistentVolumes().withName(volume).get().getSpec().getLocal().getPath(),
+        "data");
+  }
+
   /// The operator here serves every namespace: a story with an operator of its own lets it rest.
   static void scaleOperator(int replicas) {
     type(

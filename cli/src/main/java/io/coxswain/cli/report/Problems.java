@@ -8,6 +8,7 @@ import io.coxswain.crd.v1alpha1.Condition;
 import io.coxswain.crd.v1alpha1.MemberStatus;
 import io.coxswain.crd.v1alpha1.StoreCluster;
 import io.coxswain.crd.v1alpha1.TimingStatus;
+import io.coxswain.operator.assess.membership.CorruptAlarms;
 import io.coxswain.operator.event.Reason;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.ArrayList;
@@ -238,7 +239,9 @@ final class Problems {
                     .orElse(Long.toHexString(alarm.getMemberID())),
                 "the CORRUPT alarm is active: this member's data differs from that of the other"
                     + " members",
-                "Replace the member, then run: etcdctl alarm disarm"));
+                "Follow "
+                    + CorruptAlarms.RUNBOOK
+                    + ". The alarm can name the only intact member."));
   }
 
   private boolean isOutageMissingFromStatus() {

@@ -95,5 +95,7 @@ public interface ClusterWriter {
     void adopt(ClusterView view, VolumeView volume);
 
     void recordTasks(ClusterNames names, Step.RecordTasks step);
+
+    void markDataDiffers(ClusterNames names, Step.MarkDataDiffers step);
   }
 }

@@ -132,10 +132,7 @@ final class StepRunner {
           runWrite(() -> kubernetes.resize(view.names(), present, replicas));
       case Step.SetVersion(VersionStatus version) -> new Outcome.VersionSet(version);
       case Step.RaiseFeatureLevel(int level) ->
-          callLeader(
-              view,
-              leader -> adminClient(view).raiseFeatureLevel(leader, level),
-              _ -> new Outcome.Done());
+          runOnLeader(view, leader -> adminClient(view).raiseFeatureLevel(leader, level));
       case Step.UpdateTemplate(var present) -> updateTemplate(view, present);
       case Step.EvictPod(var pod) -> evict(view, pod);
       case Step.DeletePod(var pod) -> runWrite(() -> kubernetes.delete(view.names(), pod));
@@ -151,20 +148,18 @@ final class StepRunner {
           changeMembership(view, index, new MembershipChange.Promote(id));
       case Step.RemoveMember(String _, var id, long index) ->
           changeMembership(view, index, new MembershipChange.Remove(id));
+      case Step.MarkDataDiffers mark ->
+          runWrite(() -> kubernetes.volumes().markDataDiffers(view.names(), mark));
+      case Step.DisarmAlarm(var id) ->
+          runOnLeader(view, leader -> adminClient(view).disarmRemovedMember(leader, id));
       case Step.ChangePeerUrl(String _, var id, String url, long index) ->
           changeMembership(view, index, new MembershipChange.ChangePeerUrl(id, url));
       case Step.MoveLeader(String _, var to) ->
-          callLeader(
-              view,
-              leader -> adminClient(view).transferLeadership(leader, to),
-              _ -> new Outcome.Done());
+          runOnLeader(view, leader -> adminClient(view).transferLeadership(leader, to));
       case Step.UpdateSites(String _, var changed) -> updateSites(view, changed);
       case Step.SetTiming set -> setTiming(view, set);
       case Step.SetTimingPolicy(var policy) ->
-          callLeader(
-              view,
-              leader -> adminClient(view).setTimingPolicy(leader, policy),
-              _ -> new Outcome.Done());
+          runOnLeader(view, leader -> adminClient(view).setTimingPolicy(leader, policy));
       case Step.ChangeUsers(var task) -> changeUsers(view, task);
       case Step.ChangeLimits(var change) ->
           callMember(
@@ -206,6 +201,8 @@ final class StepRunner {
           Step.BeginOperation _,
           Step.BeginTask _,
           Step.RecordTasks _,
+          Step.MarkDataDiffers _,
+          Step.DisarmAlarm _,
           Step.DeleteStatefulSet _,
           Step.OrphanPods _,
           Step.SetVersion _,
@@ -250,10 +247,8 @@ final class StepRunner {
   }
 
   private Outcome changeMembership(ClusterView view, long expectedIndex, MembershipChange change) {
-    return callLeader(
-        view,
-        leader -> adminClient(view).applyChange(leader, expectedIndex, change),
-        _ -> new Outcome.Done());
+    return runOnLeader(
+        view, leader -> adminClient(view).applyChange(leader, expectedIndex, change));
   }
 
   /// Applies the changes in order, and stops at the first refusal. The next reconcile plans the
@@ -315,6 +310,11 @@ final class StepRunner {
             .mapToLong(report -> report.timing().toMillis().electionMillis())
             .max()
             .orElse(0));
+  }
+
+  private static <T> Outcome runOnLeader(
+      ClusterView view, Function<Endpoint, MemberCallResult<T>> call) {
+    return callLeader(view, call, _ -> new Outcome.Done());
   }
 
   private static <T> Outcome callLeader(

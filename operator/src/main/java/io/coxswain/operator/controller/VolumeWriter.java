@@ -85,6 +85,13 @@ final class VolumeWriter implements ClusterWriter.Volumes {
     patchMetadata(names, step.volume(), "\"annotations\":" + Serialization.asJson(annotation));
   }
 
+  @Override
+  public void markDataDiffers(ClusterNames names, Step.MarkDataDiffers step) {
+    Map<String, String> annotation =
+        Map.of(ClusterNames.DATA_DIFFERS_ANNOTATION, step.member().toString());
+    patchMetadata(names, step.volume(), "\"annotations\":" + Serialization.asJson(annotation));
+  }
+
   /// Annotates a PVC with its member, and sets or removes its owner.
   void mark(ClusterView view, VolumeMark mark) {
     // Use a plain owner reference. A controller reference would conflict with the StatefulSet that

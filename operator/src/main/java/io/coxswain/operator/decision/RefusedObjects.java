@@ -77,6 +77,8 @@ public record RefusedObjects(Map<ObjectView.Key, String> errors) {
           Step.BeginRecovery _,
           Step.BeginTask _,
           Step.RecordTasks _,
+          Step.MarkDataDiffers _,
+          Step.DisarmAlarm _,
           Step.StartRestore _,
           Step.SetRestore _,
           Step.CreateFirstVolume _,

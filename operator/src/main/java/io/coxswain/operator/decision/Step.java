@@ -93,6 +93,12 @@ public sealed interface Step {
   /// Remove a member from the cluster.
   record RemoveMember(String pod, MemberId member, long expectedMembershipIndex) implements Step {}
 
+  /// Annotate a PVC to record that its member's data differs from the majority's.
+  record MarkDataDiffers(VolumeView volume, MemberId member) implements Step {}
+
+  /// Disarm the CORRUPT alarm of a member that has been removed.
+  record DisarmAlarm(MemberId member) implements Step {}
+
   /// Update a member's peer URL.
   record ChangePeerUrl(String pod, MemberId member, String url, long expectedMembershipIndex)
       implements Step {}
@@ -161,6 +167,8 @@ public sealed interface Step {
           case AddLearner(String pod, long _) -> pod;
           case Promote(String _, MemberId member, long _) -> member.toString();
           case RemoveMember(String _, MemberId member, long _) -> member.toString();
+          case MarkDataDiffers(VolumeView volume, MemberId _) -> volume.name();
+          case DisarmAlarm(MemberId member) -> member.toString();
           case ChangePeerUrl(String pod, MemberId _, String _, long _) -> pod;
           case UpdateSites(String part, SiteRecord _) -> part;
           case MoveLeader(String _, MemberId to) -> to.toString();
@@ -201,6 +209,8 @@ public sealed interface Step {
       case AddLearner _ -> "AddLearner";
       case Promote _ -> "Promote";
       case RemoveMember _ -> "RemoveMember";
+      case MarkDataDiffers _ -> "MarkDataDiffers";
+      case DisarmAlarm _ -> "DisarmAlarm";
       case ChangePeerUrl _ -> "ChangePeerUrl";
       case UpdateSites _ -> "UpdateSites";
       case MoveLeader _ -> "MoveLeader";

@@ -61,7 +61,8 @@ final class VolumeViews {
         Optional.ofNullable(metadata.getOwnerReferences()).orElse(List.of()).stream()
             .anyMatch(
                 reference -> reference.getKind().equals(HasMetadata.getKind(StoreCluster.class))),
-        Optional.ofNullable(metadata.getDeletionTimestamp()).map(Instant::parse));
+        Optional.ofNullable(metadata.getDeletionTimestamp()).map(Instant::parse),
+        annotation(claim, ClusterNames.DATA_DIFFERS_ANNOTATION));
   }
 
   static long requestedBytes(PersistentVolumeClaimSpec claim) {

@@ -137,6 +137,8 @@ public final class Operations {
           Step.BeginRecovery _,
           Step.BeginTask _,
           Step.RecordTasks _,
+          Step.MarkDataDiffers _,
+          Step.DisarmAlarm _,
           Step.SetRestore _,
           Step.CreateFirstVolume _,
           Step.StartRestore _,

@@ -108,13 +108,17 @@ public final class Removals {
     return leaving != null && !isInMemberList(view, leaving) && !awaitingCleanup(view, operation);
   }
 
-  /// The PVC to delete with the member; empty if it is already deleted or is retained.
+  /// The PVC to delete with the member; empty if it is already deleted or is retained. The PVC of
+  /// a member whose data differed is deleted only on request, because it may be the correct copy.
   public static Optional<VolumeView> volumeToDelete(ClusterView view, OperationStatus operation) {
     Leaving leaving = operation.leaving();
     return leaving == null
         ? Optional.empty()
         : Optional.ofNullable(view.volumes().get(view.names().volume(operation.member())))
-            .filter(volume -> volume.uid().equals(leaving.volumeUid()));
+            .filter(volume -> volume.uid().equals(leaving.volumeUid()))
+            .filter(volume ->
+                volume.differingMember().isEmpty()
+                    || operation.type() == OperationStatus.Type.REPLACE_ON_REQUEST);
   }
 
   private static boolean isInMemberList(ClusterView view, Leaving leaving) {

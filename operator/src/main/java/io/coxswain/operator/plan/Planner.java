@@ -11,6 +11,7 @@ import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.plan.membership.FinishRemoval;
 import io.coxswain.operator.plan.membership.KeepAPodForEveryMember;
 import io.coxswain.operator.plan.membership.RecoverQuorum;
+import io.coxswain.operator.plan.membership.RemoveDifferingMember;
 import io.coxswain.operator.plan.membership.ReplaceLostMember;
 import io.coxswain.operator.plan.membership.ScaleByOne;
 import io.coxswain.operator.plan.membership.TendLearner;
@@ -49,6 +50,7 @@ public class Planner {
           new RecoverQuorum(),
           new KeepAPodForEveryMember(),
           new RegisterSite(),
+          new RemoveDifferingMember(),
           new RenewClaimTemplate(),
           new FinishRemoval(),
           new TendLearner(),

@@ -5,6 +5,7 @@ import io.coxswain.api.admin.AdminGrpc;
 import io.coxswain.api.admin.DeleteTenantRequest;
 import io.coxswain.api.admin.DescribeAuthRequest;
 import io.coxswain.api.admin.DescribeRequest;
+import io.coxswain.api.admin.DisarmRemovedMemberRequest;
 import io.coxswain.api.admin.DrainClientsRequest;
 import io.coxswain.api.admin.ListTenantsRequest;
 import io.coxswain.api.admin.RaiseFeatureLevelRequest;
@@ -167,6 +168,15 @@ public final class GrpcStoreAdmin implements StoreAdmin {
     var request = RaiseFeatureLevelRequest.newBuilder().setLevel(level).build();
     return tryCall(
         () -> update(member, AdminGrpc.getRaiseFeatureLevelMethod(), request).getLevel());
+  }
+
+  @Override
+  public MemberCallResult<MemberId> disarmRemovedMember(Endpoint member, MemberId removed) {
+    var request = DisarmRemovedMemberRequest.newBuilder().setMemberId(removed.value()).build();
+    return tryCall(() -> {
+      var _ = update(member, AdminGrpc.getDisarmRemovedMemberMethod(), request);
+      return removed;
+    });
   }
 
   @Override

@@ -29,6 +29,8 @@ import java.util.Optional;
 ///     TLS
 /// @param warmingUp its uptime, if its JIT warm-up is running
 /// @param role the role of its cluster, such as primary or standby
+/// @param dataHash present during a CORRUPT alarm, once the member has computed it; empty if its
+///     version does not report it
 public record MemberReport(
     MemberId clusterId,
     MemberId memberId,
@@ -49,10 +51,34 @@ public record MemberReport(
     Optional<Duration> warmingUp,
     StandbyStatus.Role role,
     ForSites forSites,
-    MemberHealth health) {
+    MemberHealth health,
+    Optional<DataHash> dataHash) {
   public MemberReport {
     links = List.copyOf(links);
     plaintextClients = List.copyOf(plaintextClients);
+  }
+
+  /// The hash of a member's keys and their history.
+  ///
+  /// @param appliedIndex the member's applied index when it reported the hash
+  /// @param unverifiedSnapshot whether the member has received a snapshot since all members last had
+  ///     equal hashes
+  public record DataHash(
+      int hash,
+      long revision,
+      long compactRevision,
+      long appliedIndex,
+      boolean unverifiedSnapshot) {
+
+    /// Whether both hashes cover the same revisions.
+    public boolean isComparableTo(DataHash other) {
+      return revision == other.revision && compactRevision == other.compactRevision;
+    }
+
+    /// Whether both members have the same data.
+    public boolean matches(DataHash other) {
+      return isComparableTo(other) && hash == other.hash;
+    }
   }
 
   /// The data that only multi-site clusters use.

@@ -47,6 +47,9 @@ public interface StoreAdmin extends AutoCloseable {
   MemberCallResult<MemberReport.Membership> applyChange(
       Endpoint leader, long expectedMembershipIndex, MembershipChange change);
 
+  /// Disarms the CORRUPT alarm of a member that has been removed, and returns that member.
+  MemberCallResult<MemberId> disarmRemovedMember(Endpoint member, MemberId removed);
+
   /// Transfers leadership to a voter, and returns once that voter is the leader.
   MemberCallResult<MemberId> transferLeadership(Endpoint leader, MemberId target);
 

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.coxswain.api.admin.AddLearner;
 import io.coxswain.api.admin.ChangeMembershipRequest;
 import io.coxswain.api.admin.ConfigureSpaceRequest;
+import io.coxswain.api.admin.DataHash;
 import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.admin.MembershipStatus;
 import io.coxswain.api.admin.Promote;
@@ -75,7 +76,18 @@ final class Wire {
             SiteRecord.of(
                 response.getCoordination(), new MemberId(response.getIdentity().getClusterId())),
             response.getAssessment().getPlacement()),
-        MemberHealth.of(response));
+        MemberHealth.of(response),
+        response.hasDataHash() ? Optional.of(toDataHash(response)) : Optional.empty());
+  }
+
+  private static MemberReport.DataHash toDataHash(DescribeResponse response) {
+    DataHash hash = response.getDataHash();
+    return new MemberReport.DataHash(
+        hash.getHash(),
+        hash.getRevision(),
+        hash.getCompactRevision(),
+        response.getRaft().getAppliedIndex(),
+        hash.getUnverifiedSnapshot());
   }
 
   private static MemberReport.Space toSpace(SpaceStatus space) {

@@ -47,6 +47,10 @@ public record ClusterNames(String namespace, String name) {
   /// On a PVC: the destructive StoreTasks that have succeeded.
   public static final String SUCCEEDED_TASKS_ANNOTATION = "coxswain.dev/succeeded-tasks";
 
+  /// On a PVC: the ID of its member, if that member's hash has differed from the majority's. The
+  /// operator keeps the PVC when it removes the member.
+  public static final String DATA_DIFFERS_ANNOTATION = "coxswain.dev/data-differs";
+
   /// On a StoreTask: each new value allows one more run of a task that has already succeeded.
   public static final String REPEAT_ANNOTATION = "coxswain.dev/repeat";
 

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 /// @param place its volume's node affinity; empty if there is none or it is unknown
 /// @param deletedWithCluster whether it is garbage-collected with a StoreCluster
 /// @param deletedAt when its deletion was requested; empty unless it is Terminating
+/// @param differingMemberId the value of [ClusterNames#DATA_DIFFERS_ANNOTATION]
 @RecordBuilder
 public record VolumeView(
     String name,
@@ -44,7 +45,8 @@ public record VolumeView(
     VolumeExpansion expansion,
     Optional<VolumePlace> place,
     boolean deletedWithCluster,
-    Optional<Instant> deletedAt)
+    Optional<Instant> deletedAt,
+    Optional<String> differingMemberId)
     implements VolumeViewBuilder.With {
   public VolumeView {
     previousOwnerUids = List.copyOf(previousOwnerUids);
@@ -59,6 +61,12 @@ public record VolumeView(
   /// restored stays unbound until its volume is filled or a pod uses it.
   public boolean mayHoldData() {
     return isBound() || memberId.isPresent();
+  }
+
+  /// The member whose data differed from the majority's, if the PVC still holds that member. A
+  /// restore puts another member on the first PVC.
+  public Optional<String> differingMember() {
+    return differingMemberId.filter(id -> memberId.orElse(id).equals(id));
   }
 
   /// Whether the PVC is Terminating.

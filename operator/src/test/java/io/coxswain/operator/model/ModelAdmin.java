@@ -102,6 +102,11 @@ public class ModelAdmin implements StoreAdmin {
   }
 
   @Override
+  public MemberCallResult<MemberId> disarmRemovedMember(Endpoint endpoint, MemberId removed) {
+    return write(() -> ModelAlarms.disarm(cluster, removed), removed);
+  }
+
+  @Override
   public MemberCallResult<MemberId> transferLeadership(Endpoint leader, MemberId target) {
     return write(() -> cluster.acts.moveLeader(target), target);
   }

@@ -60,7 +60,8 @@ public final class ModelLife {
           cluster -> cluster.auth = new AuthSpec(true, ModelUsers.LIMITED),
           cluster -> cluster.auth = new AuthSpec(true, ModelUsers.LIMITED.subList(0, 1)),
           cluster -> cluster.storageClass = "fast",
-          cluster -> cluster.replicas = 3);
+          cluster -> cluster.replicas = 3,
+          cluster -> ModelAlarms.corrupt(cluster, "config-1"));
 
   private final ModelCluster cluster = ModelCluster.applied(3);
   private final ModelWorld world = new ModelWorld(cluster);
@@ -112,7 +113,10 @@ public final class ModelLife {
       world.deleteAsAsked(decision);
       boolean soaks = cluster.levels.soak != null && cluster.levels.level == 1;
       boolean rests =
-          decision instanceof Decision.Converged && cluster.status.operation() == null && !soaks;
+          decision instanceof Decision.Converged
+              && cluster.status.operation() == null
+              && !soaks
+              && cluster.corruptAlarms.isEmpty();
       if (rests || decision.text().contains("the rolling update is on hold")) {
         return;
       }

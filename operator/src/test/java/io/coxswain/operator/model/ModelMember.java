@@ -48,6 +48,18 @@ public final class ModelMember {
 
   public Duration uptime = Duration.ofHours(1);
 
+  /// The hash of its data, which is 0 if the data is right.
+  public int hash;
+
+  /// Its revision, which matters only during a CORRUPT alarm.
+  public long revision = 7;
+
+  /// Whether it has received a snapshot since all members last had equal hashes.
+  public boolean unverifiedSnapshot;
+
+  /// False while it computes its hash, and for a release that reports none.
+  public boolean reportsHash = true;
+
   /// The diagnosis finds that it should not lead.
   public boolean unfit;
 

@@ -71,6 +71,7 @@ public final class ModelStorage {
         VolumeExpansion.NONE,
         cluster.nodes.placeFor(pod),
         false,
+        Optional.empty(),
         Optional.empty());
   }
 

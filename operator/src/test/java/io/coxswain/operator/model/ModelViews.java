@@ -157,7 +157,8 @@ public final class ModelViews {
             0,
             SiteRecord.of(CoordinationRecord.getDefaultInstance(), cluster.clusterId),
             Placement.getDefaultInstance()),
-        new MemberHealth(self.health.build(), self.uptime));
+        new MemberHealth(self.health.build(), self.uptime),
+        ModelAlarms.reportedHash(cluster, self));
   }
 
   private static List<MemberReport.Progress> progress(ModelCluster cluster, ModelMember self) {

@@ -31,9 +31,10 @@ final class ModelVolumeActs {
     this.violations = violations;
   }
 
-  /// The operator has removed the member of a pod.
+  /// The operator has removed the member of a pod. A PVC whose data differed is left to a person.
   void retire(String pod) {
-    if (cluster.disks.isWritten(pod)) {
+    if (cluster.disks.isWritten(pod)
+        && cluster.disks.of(pod).flatMap(VolumeView::differingMember).isEmpty()) {
       retired.add(cluster.disks.of(pod).orElseThrow().uid());
     }
   }

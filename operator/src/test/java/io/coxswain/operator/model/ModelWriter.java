@@ -144,6 +144,11 @@ public record ModelWriter(ModelCluster cluster) implements ClusterWriter, Cluste
   }
 
   @Override
+  public void markDataDiffers(ClusterNames names, Step.MarkDataDiffers mark) {
+    step(() -> ModelAlarms.mark(cluster, mark));
+  }
+
+  @Override
   public boolean sendAuxiliaryRequest(ClusterView view, String address, String name) {
     cluster.requests.send(
         Step.RequestSwitchover.class::isInstance, () -> cluster.helpers.switches.add(name));

@@ -20,6 +20,7 @@ final class RaftGroup {
 
   final MemberId id;
   final List<StoreMember> members = new ArrayList<>();
+  final List<MemberId> corruptAlarms = new ArrayList<>();
   final ModelUsers users = new ModelUsers();
   Optional<StoreMember> leader = Optional.empty();
   long term = 1;

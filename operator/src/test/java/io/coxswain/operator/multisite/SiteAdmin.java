@@ -126,6 +126,16 @@ final class SiteAdmin extends ModelAdmin {
   }
 
   @Override
+  public MemberCallResult<MemberId> disarmRemovedMember(Endpoint endpoint, MemberId removed) {
+    return write(
+        endpoint,
+        member -> {
+          member.group.corruptAlarms.remove(removed);
+          return new MemberCallResult.Answered<>(removed);
+        });
+  }
+
+  @Override
   public MemberCallResult<MemberId> transferLeadership(Endpoint leader, MemberId target) {
     return atLeader(leader, group -> group.transfer(target));
   }

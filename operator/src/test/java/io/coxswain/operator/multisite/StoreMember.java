@@ -42,6 +42,9 @@ final class StoreMember {
 
   long bootId;
 
+  /// The hash of its data, which is 0 if the data is right.
+  int hash;
+
   /// When it was last in contact with a leader.
   long heardAt;
 
@@ -122,14 +125,16 @@ final class StoreMember {
                 false,
                 new MemberReport.Part(1, 100),
                 List.of(),
-                List.of())),
+                group.corruptAlarms)),
         Optional.of(group.users.state().summary()),
         false,
         List.of(),
         Optional.empty(),
         StandbyStatus.Role.PRIMARY,
         new MemberReport.ForSites(bootId, appliedRecord, Placement.getDefaultInstance()),
-        new MemberHealth(Health.getDefaultInstance(), Duration.ZERO));
+        new MemberHealth(Health.getDefaultInstance(), Duration.ZERO),
+        Optional.of(new MemberReport.DataHash(hash, 7, -1, LAST_INDEX, false))
+            .filter(_ -> !group.corruptAlarms.isEmpty()));
   }
 
   private MemberReport.Link link(StoreMember peer) {

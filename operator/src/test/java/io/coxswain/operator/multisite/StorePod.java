@@ -133,7 +133,10 @@ final class StorePod {
     if (process().filter(member -> !member.learner && member.hasLeader()).isPresent()) {
       servedAt = world.now;
     }
-    ready = process().isPresent() && world.now - servedAt < UNREADY_AFTER_SECONDS;
+    ready =
+        process().isPresent()
+            && world.now - servedAt < UNREADY_AFTER_SECONDS
+            && process().orElseThrow().group.corruptAlarms.isEmpty();
     if (process().isEmpty() && world.now >= startsAt && !isTerminating()) {
       start();
     }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.crd.v1alpha1.BackupSpec;
 import io.coxswain.crd.v1alpha1.Condition;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
+import io.coxswain.operator.assess.membership.CorruptAlarms;
+import io.coxswain.operator.model.ModelAlarms;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
@@ -205,12 +207,12 @@ class SummaryTest {
   @ParameterizedTest
   @ValueSource(strings = {"config-0", "config-1", "config-2"})
   void theCorruptAlarmIsAnOutageAndItsRemediesEndIt(String pod) {
-    MemberId corrupt = cluster.require(pod).id;
-    cluster.corruptAlarms.add(corrupt);
+    cluster.members.forEach(member -> member.unverifiedSnapshot = true);
+    MemberId corrupt = ModelAlarms.corrupt(cluster, pod);
     assertThat(run(30)).containsExactly("Stalled Corrupt");
     assertThat(condition("Available").status()).isEqualTo("False");
     assertThat(condition("Ready").message())
-        .contains("kubectl coxswain replace config %s -n demo".formatted(pod));
+        .contains("the alarm names " + pod, CorruptAlarms.RUNBOOK);
 
     cluster.tasks.ask("replace", StoreTaskSpec.replaceMember("config", pod));
     run(30);
@@ -227,6 +229,7 @@ class SummaryTest {
   @Test
   void withoutAMajorityTheCorruptAlarmBlamesNoMember() {
     cluster.corruptAlarms.add(new MemberId(0));
+    cluster.members.forEach(member -> member.hash = member.pod.hashCode());
     assertThat(run(2)).containsExactly("Stalled Corrupt");
     assertThat(condition("Ready").message())
         .contains("no majority")

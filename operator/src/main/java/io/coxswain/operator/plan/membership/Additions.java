@@ -2,6 +2,7 @@ package io.coxswain.operator.plan.membership;
 
 import io.coxswain.crd.v1alpha1.OperationStatus;
 import io.coxswain.operator.assess.Encryption;
+import io.coxswain.operator.assess.membership.CorruptAlarms;
 import io.coxswain.operator.assess.membership.Health;
 import io.coxswain.operator.assess.volume.TerminatingVolumes;
 import io.coxswain.operator.decision.Decision;
@@ -142,7 +143,10 @@ final class Additions {
               "PVC %s belongs to an earlier StoreCluster with the same name, so a new member cannot use it; delete the PVC if its data is not needed"
                   .formatted(leftover.name())));
     }
-    return leftover.memberId().map(member -> blockedByRetainedVolume(view, leftover, member));
+    return leftover
+        .memberId()
+        .or(leftover::differingMember)
+        .map(member -> blockedByRetainedVolume(view, leftover, member));
   }
 
   /// Asks the user to delete a retained PVC, and also its pod, which would keep the PVC
@@ -156,9 +160,14 @@ final class Additions {
             ? "kubectl -n %s delete pvc %s --wait=false && kubectl -n %s delete pod %s --ignore-not-found"
                 .formatted(namespace, leftover.name(), namespace, leftover.pod())
             : "kubectl -n %s delete pvc %s".formatted(namespace, leftover.name());
+    String advice =
+        leftover.differingMember().isPresent()
+            ? "its data differed from the majority's and may be the only correct copy, so check the keys as %s describes"
+                .formatted(CorruptAlarms.RUNBOOK)
+            : "save any data that you need";
     return new Decision.Blocked(
         Reason.VOLUME_KEPT,
-        "PVC %s still holds the data of the removed member %s, so %s cannot join; save any data that you need, then run: %s"
-            .formatted(leftover.name(), member, leftover.pod(), command));
+        "PVC %s still holds the data of the removed member %s, so %s cannot join; %s, then run: %s"
+            .formatted(leftover.name(), member, leftover.pod(), advice, command));
   }
 }
