@@ -16,6 +16,7 @@ import io.coxswain.server.cluster.backup.LoadedSnapshot;
 import io.coxswain.server.cluster.backup.Replica;
 import io.coxswain.server.cluster.bootstrap.WalOwner;
 import io.coxswain.server.limits.memory.MemoryPlan;
+import io.coxswain.server.statemachine.apply.LevelEntries;
 import io.coxswain.server.storage.rocks.DataDirectoryCopy;
 import io.coxswain.server.storage.rocks.MemoryBudget;
 import io.coxswain.server.storage.rocks.RocksStateStores;
@@ -49,6 +50,11 @@ public final class ToolSupport {
   /// The newest data format that this build reads.
   public static int newestFormat() {
     return FeatureLevel.HIGHEST.format();
+  }
+
+  /// The number of revisions that a quorum recovery skips, if it raises the revision.
+  public static long recoveryBump() {
+    return LevelEntries.RECOVERY_BUMP;
   }
 
   /// The error code for data in a format that is too new for this build.

@@ -1,5 +1,6 @@
 package io.coxswain.server.process;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -8,6 +9,8 @@ import io.coxswain.api.etcd.Member;
 import io.coxswain.api.etcd.MemberAddRequest;
 import io.coxswain.api.etcd.MemberListRequest;
 import io.coxswain.api.etcd.RangeRequest;
+import io.coxswain.api.etcd.WatchGrpc;
+import io.coxswain.api.etcd.WatchRequest;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.ProcessCluster;
 import io.grpc.StatusRuntimeException;
@@ -54,12 +57,15 @@ class QuorumLostIT {
 
   @Test
   void recoverQuorumKeepsWhatWasAcknowledgedAndNothingMixesWithTheOldMajority() throws Exception {
+    survivor.await("feature level 4", () -> survivor.content().featureLevel() >= 4);
     loseTheQuorumUnderLoad();
+    long seen = survivor.status().getHeader().getRevision();
     survivor.kill(); // what it knows of commits is as old as its last sync
     survivor.start("--recover-quorum");
     survivor.awaitLeader();
 
     assertEverythingIsThere(survivor);
+    assertWatchesMustRelist(seen + 1_000_000);
     long recovered = survivor.status().getHeader().getClusterId();
     assertThat(recovered).isNotEqualTo(clusterId);
     assertThat(listed(survivor)).extracting(Member::getName).containsExactly("a");
@@ -137,6 +143,20 @@ class QuorumLostIT {
 
     addTheOthersAgain();
     assertSameHashes();
+  }
+
+  /// A watcher may have seen later revisions than the survivor, and must not resume at them.
+  private void assertWatchesMustRelist(long startRevision) throws Exception {
+    var watch = WatchGrpc.newBlockingV2Stub(survivor.kv().getChannel()).watch();
+    WatchRequest.Builder create = WatchRequest.newBuilder();
+    create
+        .getCreateRequestBuilder()
+        .setKey(ByteString.copyFromUtf8("w"))
+        .setStartRevision(startRevision);
+    watch.write(create.build());
+    assertThat(requireNonNull(watch.read()).getCreated()).isTrue();
+    assertThat(requireNonNull(watch.read()).getCompactRevision()).isGreaterThan(startRevision);
+    watch.cancel("done", null);
   }
 
   private void loseTheQuorumUnderLoad() throws Exception {

@@ -10,6 +10,7 @@ import io.coxswain.api.mvcc.Event;
 import io.coxswain.api.standby.EarlierIncarnation;
 import io.coxswain.api.standby.Promotion;
 import io.coxswain.api.standby.StandbyStatus;
+import io.coxswain.server.node.ToolSupport;
 import io.grpc.Channel;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
@@ -53,12 +54,27 @@ public final class LostWrites {
     LostWrites lost = new LostWrites(first, old.getRevision(), events);
     while (lost.next <= lost.last) {
       var _ = fenced.call(lost::watch);
-      if (lost.next < lost.compactedBefore) {
+      if (onlySkipped(old, lost.next, lost.compactedBefore)) {
+        lost.next = lost.compactedBefore + 1;
+        lost.compactedBefore = 0;
+      } else if (lost.next < lost.compactedBefore) {
         new CompactedChanges(promoted, first, lost.compactedBefore, events).reportChanges(fenced);
         lost.next = lost.compactedBefore;
       }
     }
     return new Range(first, lost.last, lost.compactedBefore);
+  }
+
+  /// Whether quorum recoveries have skipped all revisions from `from` through `through`, so that
+  /// their compaction hides no change.
+  static boolean onlySkipped(StandbyStatus cluster, long from, long through) {
+    long revision = from - 1;
+    for (EarlierIncarnation ended : cluster.getEarlierIncarnationsList()) {
+      if (ended.getRevision() == revision) {
+        revision += ToolSupport.recoveryBump();
+      }
+    }
+    return from <= through && revision == through;
   }
 
   /// The last revision that both clusters are known to share. Without a promotion that links them,

@@ -76,7 +76,7 @@ class StandbyIT {
   }
 
   @Test
-  void aPrimaryThatReusedRevisionsAfterARecoveryIsFencedAndListsThem() throws Exception {
+  void aRecoveredPrimaryIsFencedAndListsItsWrites() throws Exception {
     try (ProcessCluster eastSite =
             new ProcessCluster(directory, List.of("a", "b", "c"), List.of("--bcrypt-cost=4"));
         ProcessCluster westSite = site("west")) {
@@ -84,7 +84,7 @@ class StandbyIT {
       MemberProcess lost = eastSite.member("b");
       MemberProcess west = westSite.member("west");
       eastSite.start();
-      survivor.await("feature level 3", () -> survivor.content().featureLevel() >= 3);
+      survivor.await("feature level 4", () -> survivor.content().featureLevel() >= 4);
       enableAuth(survivor);
       survivor.stop();
       lost.await("a write", () -> logIn(lost) && lost.put("key", "before") > 0);
@@ -92,12 +92,14 @@ class StandbyIT {
       eastSite.members().forEach(MemberProcess::kill);
       survivor.start("--recover-quorum");
       survivor.await("a login", () -> logIn(survivor));
-      long reused = survivor.put("key", "after");
+      long recovered = survivor.put("key", "after");
 
       standby("promote", west, survivor, "--force").succeedsWith("The other cluster is fenced.");
 
       assertThat(west.pairs("key", "kez")).containsEntry("key", "before");
-      standby("lost-writes", west, survivor, "--values").succeedsWith(reused + " put key after\n");
+      standby("lost-writes", west, survivor, "--values")
+          .succeedsWith(recovered + " put key after\n");
+      assertThat(west.readIndex()).isGreaterThan(recovered);
     }
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coxswain.api.standby.StandbyState.Role;
 import io.coxswain.api.standby.StandbyStatus;
+import io.coxswain.server.node.ToolSupport;
 import org.junit.jupiter.api.Test;
 
 class LostWritesTest {
@@ -34,6 +35,18 @@ class LostWritesTest {
   void aRebuiltClusterThatWasFencedByHandIsListedWhole() throws Conflict {
     old.getStateBuilder().setRole(Role.FENCED).setSuccessor(1);
     assertThat(lastCommonRevision()).isEqualTo(1);
+  }
+
+  @Test
+  void revisionsThatRecoveriesSkippedHideNoChange() {
+    long bump = ToolSupport.recoveryBump();
+    old.addEarlierIncarnationsBuilder().setRevision(40);
+    assertThat(LostWrites.onlySkipped(old.build(), 41, 40 + bump)).isTrue();
+    assertThat(LostWrites.onlySkipped(old.build(), 40, 40 + bump)).as("a kept write").isFalse();
+    assertThat(LostWrites.onlySkipped(old.build(), 41, 41 + bump)).as("a later write").isFalse();
+
+    old.addEarlierIncarnationsBuilder().setRevision(40 + bump);
+    assertThat(LostWrites.onlySkipped(old.build(), 41, 40 + 2 * bump)).isTrue();
   }
 
   @Test

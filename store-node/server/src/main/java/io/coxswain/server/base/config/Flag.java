@@ -315,7 +315,7 @@ enum Flag {
       Kind.BOOLEAN,
       "false",
       "Quorum recovery: make this member a single-member cluster with a new cluster"
-          + " ID. Use it once, on one surviving member."),
+          + " ID and a higher revision. Use it once, on one surviving member."),
   TAKE_STAGED(
       Group.COXSWAIN,
       Kind.TEXT,

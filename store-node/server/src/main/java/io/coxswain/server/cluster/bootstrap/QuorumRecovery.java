@@ -48,7 +48,8 @@ import org.slf4j.LoggerFactory;
 ///   the flag may stay set permanently.
 ///
 /// From feature level 3, each kind of recovery also gives the cluster a new incarnation ID
-/// (decision 088).
+/// (decision 088). From level 4, the same entry raises the revision and marks it as compacted,
+/// except with `--force-new-cluster` (decision 010).
 public final class QuorumRecovery {
   private static final Logger LOG = LoggerFactory.getLogger(QuorumRecovery.class);
 
@@ -173,8 +174,11 @@ public final class QuorumRecovery {
     List<Payload> payloads = new ArrayList<>();
     // Put the entry that starts the new incarnation first, so that no log can contain the member
     // removals without it.
+    boolean bumpsRevision =
+        mode != Recovery.FORCE_NEW_CLUSTER
+            && survivor.reachesFeatureLevel(LevelEntries.BUMP_LEVEL, log);
     if (survivor.reachesFeatureLevel(LevelEntries.RECOVERY_LEVEL, log)) {
-      payloads.add(LevelEntries.recoveryPayload(randomId()));
+      payloads.add(LevelEntries.recoveryPayload(randomId(), bumpsRevision));
     }
     payloads.addAll(survivor.removalPayloads());
     List<Entry> entries = survivor.entriesOf(payloads);
@@ -198,6 +202,11 @@ public final class QuorumRecovery {
         .addKeyValue("cluster", Long.toHexString(identity.clusterId()))
         .addKeyValue("old-cluster", Long.toHexString(found.identity().clusterId()))
         .log("starting quorum recovery with this member as the only member");
+    if (!bumpsRevision) {
+      LOG.atWarn()
+          .addKeyValue("remedy", "restart all clients that watch or cache keys")
+          .log("the revisions of lost writes will be reused, so watchers can miss events");
+    }
     return identity;
   }
 

@@ -14,20 +14,30 @@ public final class LevelEntries {
   /// The lowest level at which a quorum recovery starts a new incarnation.
   public static final FeatureLevel RECOVERY_LEVEL = FeatureLevel.THREE;
 
+  /// The lowest level at which a quorum recovery can raise the revision.
+  public static final FeatureLevel BUMP_LEVEL = FeatureLevel.FOUR;
+
+  /// The number of revisions that a quorum recovery skips. It is a tenth of the default of a restore
+  /// and of a forced promotion, so that those end higher even if they do not know of the recovery.
+  public static final long RECOVERY_BUMP = 100_000_000;
+
   private LevelEntries() {}
 
   /// Returns the payload of the entry that gives the cluster a new incarnation ID after a quorum
   /// recovery. No client waits for this entry.
-  public static Payload recoveryPayload(long incarnation) {
+  ///
+  /// @param bumpsRevision whether the entry also raises the revision, which needs [#BUMP_LEVEL]
+  public static Payload recoveryPayload(long incarnation, boolean bumpsRevision) {
+    FeatureLevel level = bumpsRevision ? BUMP_LEVEL : RECOVERY_LEVEL;
     FeatureLevelChange change =
         FeatureLevelChange.newBuilder()
-            .setLevel(RECOVERY_LEVEL.number())
+            .setLevel(level.number())
             .setIncarnation(incarnation)
             .setRecovery(true)
+            .setBumpRevision(bumpsRevision ? RECOVERY_BUMP : 0)
             .build();
     return new Payload.Command(
-        RequestEncoder.encode(
-            RECOVERY_LEVEL, 0, 0, Caller.MEMBER, RequestKind.FEATURE_LEVEL, change));
+        RequestEncoder.encode(level, 0, 0, Caller.MEMBER, RequestKind.FEATURE_LEVEL, change));
   }
 
   /// Whether applying an entry raises a cluster to this level or a higher one.

@@ -421,6 +421,11 @@ public final class ReplicatedState implements StateMachine {
     working =
         working.with(
             LevelEntries.apply(working.features(), request, group.index(), keys.revision(group)));
+    // A standby and an import must keep their source's revisions, and receive lost writes again. A
+    // fenced cluster must keep its history, from which its lost writes are listed.
+    if (request.getBumpRevision() > 0 && unpublishedRole() == ClusterRole.PRIMARY) {
+      keys.skipRevisions(request.getBumpRevision(), group);
+    }
     return emptyResult(group);
   }
 

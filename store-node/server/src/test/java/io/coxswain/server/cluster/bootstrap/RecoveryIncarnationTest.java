@@ -18,6 +18,7 @@ import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.ModelStateStore;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedDisk;
+import io.coxswain.server.statemachine.apply.LevelEntries;
 import io.coxswain.server.statemachine.apply.RequestEncoder;
 import io.coxswain.server.statemachine.contract.Caller;
 import io.coxswain.server.statemachine.contract.RequestKind;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A quorum recovery starts a new incarnation exactly if the entries that it keeps reach feature level 3.
+/// From level 4 it also raises the revision, except with `--force-new-cluster`.
 class RecoveryIncarnationTest {
   private static final long FIRST_INCARNATION = 7;
 
@@ -89,6 +91,24 @@ class RecoveryIncarnationTest {
         .extracting(Entry::payload)
         .hasSize(2)
         .hasOnlyElementsOfType(Payload.Membership.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "RECOVER_QUORUM, 4, APPENDED, 1", "RECOVER_QUORUM, 4, APPLIED, 1", "NONE, 4, COMMITTED, 1",
+    "FORCE_NEW_CLUSTER, 4, APPLIED, 0", "RECOVER_QUORUM, 3, APPLIED, 0", "NONE, 3, APPENDED, 0"
+  })
+  void theRevisionIsRaisedOnceWithTheFlagLeftSet(Recovery flag, int level, Raise raise, int bumps)
+      throws IOException {
+    bootstrap(level, raise);
+
+    recover(flag);
+    recover(flag);
+    var _ = applyLog();
+    recover(flag);
+
+    assertThat(StoredState.revisionAfter(disk, random.split(), timing, entries()))
+        .isEqualTo(1 + bumps * LevelEntries.RECOVERY_BUMP);
   }
 
   private void bootstrap(int level, Raise raise) throws IOException {

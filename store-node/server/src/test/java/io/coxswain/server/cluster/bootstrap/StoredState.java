@@ -17,6 +17,7 @@ import io.coxswain.server.statemachine.watch.AppliedRevision;
 import io.coxswain.server.statemachine.watch.WatchFeed;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Function;
 
 /// The state store of a stopped member.
 final class StoredState {
@@ -25,6 +26,23 @@ final class StoredState {
   /// Durably applies those of the entries that the store lacks.
   static AppliedMetadata apply(
       SimulatedDisk disk, SeededRandomness random, Timing timing, List<Entry> entries)
+      throws IOException {
+    return applyAndRead(disk, random, timing, entries, AppliedState::appliedMetadata);
+  }
+
+  /// Like [#apply], but returns the revision.
+  static long revisionAfter(
+      SimulatedDisk disk, SeededRandomness random, Timing timing, List<Entry> entries)
+      throws IOException {
+    return applyAndRead(disk, random, timing, entries, AppliedState::currentRevision);
+  }
+
+  private static <T> T applyAndRead(
+      SimulatedDisk disk,
+      SeededRandomness random,
+      Timing timing,
+      List<Entry> entries,
+      Function<AppliedState, T> read)
       throws IOException {
     WatchFeed nobody =
         new WatchFeed() {
@@ -45,12 +63,12 @@ final class StoredState {
                 WaitingClients.ALL),
             timing,
             MemoryPlan.DEFAULT)) {
-      state.apply(
+      state.applyAll(
           entries.stream()
               .filter(entry -> entry.index() > state.appliedMetadata().index())
               .toList());
       state.flush();
-      return state.appliedMetadata();
+      return read.apply(state);
     }
   }
 }

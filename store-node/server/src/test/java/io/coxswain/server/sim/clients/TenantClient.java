@@ -53,7 +53,7 @@ public final class TenantClient {
             .isEqualTo(
                 member.state().dbSizeBytes()
                     - EMPTY_DB_BYTES
-                    - (cluster.hasSkippedRevisions() ? BUMP_MARKER_BYTES : 0));
+                    - (cluster.hasRevisionMarker() ? BUMP_MARKER_BYTES : 0));
         cluster.count(Mark.TENANT_CHECKED);
       }
     }

@@ -51,8 +51,10 @@ public final class SimulatedCluster {
   /// Of the log's tail there are 87 KiB: a few large values, and older entries have to be read back.
   private MemoryPlan memory = MemoryPlan.of(64 << 20, 1 << 20, 1 << 20);
 
-  /// Revisions without an event: the first one, and those that a restore has skipped to.
+  /// Revisions without an event: the first one, and those that a restore or a quorum recovery has skipped to.
   private final Set<Long> emptyRevisions = new HashSet<>(Set.of(1L));
+
+  private boolean hasRevisionMarker;
 
   public SimulatedCluster(long seed) {
     world = new SimulatedWorld(seed);
@@ -90,13 +92,16 @@ public final class SimulatedCluster {
     memory = plan;
   }
 
-  /// A restore has bumped the revision to this one, and marked it as compacted.
-  public void skippedTo(long revision) {
+  /// The revision was bumped to this one, and marked as compacted.
+  ///
+  /// @param marker whether a record without a key was written there, as a restore does
+  public void skippedTo(long revision, boolean marker) {
     emptyRevisions.add(revision);
+    hasRevisionMarker |= marker;
   }
 
-  public boolean hasSkippedRevisions() {
-    return emptyRevisions.size() > 1;
+  public boolean hasRevisionMarker() {
+    return hasRevisionMarker;
   }
 
   /// The first revision from this one on that has an event.

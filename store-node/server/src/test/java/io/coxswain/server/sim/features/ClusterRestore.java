@@ -55,7 +55,7 @@ public final class ClusterRestore {
     StateModel state = backup.state().restored(bump, locksUsers);
     model.expectRestore(new LogModel(hosts.size(), state));
     if (bump > 0) {
-      cluster.skippedTo(state.keys().revision());
+      cluster.skippedTo(state.keys().revision(), true);
     }
     for (SimulatedHost host : hosts) {
       cluster.note(

@@ -46,6 +46,11 @@ public record KeyModel(KeyHistory history, long revision, long compacted) {
     return new KeyModel(history, revision, at);
   }
 
+  /// Raises the revision, and marks it as compacted, unless `count` is 0.
+  KeyModel skip(long count) {
+    return count == 0 ? this : new KeyModel(history, revision + count, revision + count);
+  }
+
   void requireReadable(long at) {
     rejectIf(at > revision, WireError.FUTURE_REV);
     rejectIf(at > 0 && at < compacted, WireError.COMPACTED);

@@ -56,11 +56,8 @@ public record StateModel(
 
   /// The first state of a cluster that is restored from a snapshot of this one.
   public StateModel restored(long bump, boolean locksUsers) {
-    long revision = keys.revision() + bump;
-    KeyModel own =
-        new KeyModel(fork().keys.history(), revision, bump > 0 ? revision : keys.compacted());
     return new StateModel(
-        own,
+        fork().keys.skip(bump),
         leases,
         locksUsers ? auth.locked() : auth,
         tenants,

@@ -111,7 +111,10 @@ public record Step(Caller caller, Message request, Reply reply, StateModel state
         case LeaseRevokeRequest revoke -> revoke(revoke.getID());
         case CompactionRequest compaction -> keys = keys.compact(compaction.getRevision());
         case TenantChange change -> tenants = TenantModel.after(tenants, change, keys);
-        case FeatureLevelChange change -> level = Math.max(level, change.getLevel());
+        case FeatureLevelChange change -> {
+          level = Math.max(level, change.getLevel());
+          keys = keys.skip(change.getBumpRevision());
+        }
         case LeaseCheckpointRequest _,
             ClusterVersionSetRequest _,
             ClusterMemberAttrSetRequest _ -> {}

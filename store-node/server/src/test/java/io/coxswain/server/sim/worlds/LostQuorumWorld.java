@@ -2,6 +2,7 @@ package io.coxswain.server.sim.worlds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.api.raftpb.FeatureLevelChange;
 import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.cluster.Mark;
@@ -11,6 +12,8 @@ import io.coxswain.server.sim.cluster.SimulatedLife;
 import io.coxswain.server.sim.features.Feature;
 import io.coxswain.server.sim.features.ModelObserver;
 import io.coxswain.server.sim.model.LogModel;
+import io.coxswain.server.sim.model.Step;
+import io.coxswain.server.statemachine.apply.LevelEntries;
 import io.coxswain.server.statemachine.contract.Membership;
 import io.coxswain.server.statemachine.membership.MemberList;
 import java.time.Duration;
@@ -61,6 +64,7 @@ final class LostQuorumWorld {
     MemberCore.Running left = survivor.core().orElseThrow();
     long applied = left.state().appliedMetadata().index();
     LogModel before = model.log();
+    long highest = before.state().keys().revision();
     Set<Feature> features = model.inEffect();
     String flag = loseOthers(survivor, left.clusterId());
     cluster.note(survivor.name(), "recovers the quorum with " + flag);
@@ -87,12 +91,27 @@ final class LostQuorumWorld {
     if (keepsAll) {
       assertThat(alone.state().appliedMetadata().index()).isGreaterThan(applied);
       assertThat(model.log().step(applied).reply()).isEqualTo(before.step(applied).reply());
+      requireRevisionAbove(highest, applied);
     }
     assertThat(alone.clusterId() != left.clusterId()).isEqualTo(keepsAll);
     assertThat(alone.memberId()).isEqualTo(left.memberId());
     assertThat(alone.state().appliedMetadata().conf().voters()).containsExactly(alone.memberId());
     cluster.count(Mark.QUORUM_RECOVERED);
     model.completed(Feature.RECOVERY, features);
+  }
+
+  /// The level counts as it was at the recovery, because a new cluster may raise it afterwards.
+  private void requireRevisionAbove(long highest, long applied) {
+    model.log().since(applied).reversed().stream()
+        .filter(step -> step.request() instanceof FeatureLevelChange change && change.getRecovery())
+        .findFirst()
+        .map(Step::state)
+        .filter(state -> state.level() >= LevelEntries.BUMP_LEVEL.number())
+        .ifPresent(state -> {
+          long compacted = state.keys().compacted();
+          assertThat(compacted).as("compacted above all revisions in use").isGreaterThan(highest);
+          cluster.skippedTo(compacted, false);
+        });
   }
 
   /// Returns a flag that suits the way in which they were lost.

@@ -149,7 +149,9 @@ public final class LoggedState implements AutoCloseable {
   /// A quorum recovery that loses the entries since the last [#flush].
   public void recoverAs(long incarnation) throws IOException {
     rollBack(true);
-    var _ = append(LevelEntries.recoveryPayload(incarnation));
+    var _ =
+        append(
+            LevelEntries.recoveryPayload(incarnation, !level().isBelow(LevelEntries.BUMP_LEVEL)));
   }
 
   /// Loses the entries since the last [#flush], and keeps the incarnation.
