@@ -5,6 +5,7 @@ import io.coxswain.api.admin.Link;
 import io.coxswain.api.admin.SetTimingResponse;
 import io.coxswain.api.backup.ReadLogResponse;
 import io.coxswain.api.standby.RequestLimits;
+import io.coxswain.api.standby.VoterHashes;
 import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.api.telemetry.TimingPolicy;
@@ -84,10 +85,17 @@ final class Administration {
                 core.requests(),
                 core.requests(),
                 core.state()::standbyStatus,
+                this::hashVoters,
                 this::featureLevel,
                 limits,
                 clock)
             .bindService());
+  }
+
+  private CompletableFuture<VoterHashes> hashVoters(long revision) {
+    return core.corruption()
+        .compareHashes(revision)
+        .thenApply(found -> found.ofVoters(core.state().appliedMetadata().conf().voters()));
   }
 
   private CompletableFuture<ReadLogResponse> readLog(long from) {

@@ -105,7 +105,7 @@ final class RouteBudgets {
     rootOnly("coxswain.admin.v1.Redirect/", "DrainClients");
     rootOnly(LogGrpc.SERVICE_NAME + "/", "Read");
     rootOnly(ImportGrpc.SERVICE_NAME + "/", "Apply");
-    rootOnly(StandbyGrpc.SERVICE_NAME + "/", "Describe Change Publish");
+    rootOnly(StandbyGrpc.SERVICE_NAME + "/", "Describe Change Publish HashVoters");
   }
 
   private void addPages() {

@@ -3,10 +3,10 @@ package io.coxswain.tools.standby;
 import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.backup.ReadLogResponse;
 import io.coxswain.api.etcd.AlarmMember;
-import io.coxswain.api.etcd.HashKVResponse;
 import io.coxswain.api.standby.SiteReport;
 import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.api.standby.StandbyStatus;
+import io.coxswain.api.standby.VoterHashes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +32,6 @@ public interface Cluster {
   /// Reads Raft entries from an index on. Returns empty if all members have discarded that entry.
   Optional<ReadLogResponse> readLog(long fromIndex) throws IOException;
 
-  /// Returns the `HashKV` result at a revision, or empty if the revision is compacted.
-  Optional<HashKVResponse> hash(long revision) throws IOException;
+  /// Returns the hashes of the voters that respond, or empty if the revision is compacted.
+  Optional<VoterHashes> hashVoters(long revision) throws IOException;
 }

@@ -3,6 +3,7 @@ package io.coxswain.tools.standby;
 import io.coxswain.api.standby.EarlierIncarnation;
 import io.coxswain.api.standby.LogPosition;
 import io.coxswain.api.standby.Promotion;
+import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.api.standby.StandbyState;
 import io.coxswain.api.standby.StandbyStatus;
 import java.util.List;
@@ -18,6 +19,12 @@ final class Epochs {
   /// The log index of the cluster's last promotion, or 0.
   static long lastPromotionIndex(StandbyStatus cluster) {
     return cluster.getState().getPromotion().getStart().getIndex();
+  }
+
+  /// Starts a change that has no effect once the cluster has left the epoch of this status.
+  static StandbyChange.Builder changeOf(StandbyStatus cluster) {
+    StandbyChange.Builder change = StandbyChange.newBuilder();
+    return cluster.hasEpoch() ? change.setExpected(cluster.getEpoch()) : change;
   }
 
   /// Whether either cluster names the other as its primary, predecessor or successor.

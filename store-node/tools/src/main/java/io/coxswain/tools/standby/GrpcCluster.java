@@ -2,19 +2,17 @@ package io.coxswain.tools.standby;
 
 import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.backup.ReadLogResponse;
-import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.etcd.AlarmRequest;
-import io.coxswain.api.etcd.HashKVResponse;
 import io.coxswain.api.etcd.MaintenanceGrpc;
 import io.coxswain.api.standby.DescribeStandbyRequest;
 import io.coxswain.api.standby.SiteReport;
 import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.api.standby.StandbyGrpc;
 import io.coxswain.api.standby.StandbyStatus;
+import io.coxswain.api.standby.VoterHashes;
 import io.coxswain.client.Connection;
 import io.coxswain.client.Endpoints;
-import io.coxswain.client.Failures;
 import io.coxswain.client.LogReader;
 import io.coxswain.client.MemberCall;
 import io.grpc.Channel;
@@ -27,7 +25,6 @@ import java.util.Optional;
 /// The gRPC client of a cluster. A failed call is retried on each other member. Not thread-safe.
 public final class GrpcCluster implements Cluster, AutoCloseable {
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
-  private static final Duration HASH_TIMEOUT = Duration.ofMinutes(30);
   private static final Duration PROMPT_TIMEOUT = Duration.ofSeconds(2);
 
   private final String name;
@@ -98,15 +95,8 @@ public final class GrpcCluster implements Cluster, AutoCloseable {
   }
 
   @Override
-  public Optional<HashKVResponse> hash(long revision) throws IOException {
-    return call(member -> {
-      // `HashKV` reads local state. This linearizable call ensures that the member has applied the
-      // revision.
-      var _ = describe(member);
-      return MemberCall.uncachedHashKv(revision, HASH_TIMEOUT)
-          .emptyOnError(failed -> Failures.hasWireError(failed, WireError.COMPACTED))
-          .execute(member);
-    });
+  public Optional<VoterHashes> hashVoters(long revision) throws IOException {
+    return runExplainingFailures(new HashCollector(connection, endpoints, revision)::collect);
   }
 
   public <T> T call(MemberCall<T> calls) throws IOException {

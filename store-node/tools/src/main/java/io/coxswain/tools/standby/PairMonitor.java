@@ -68,12 +68,19 @@ public final class PairMonitor {
       if (++checksSinceComparison >= CHECKS_PER_COMPARISON) {
         // If the hash comparison is inconclusive, repeat it after a tenth of the usual interval.
         checksSinceComparison -= CHECKS_PER_COMPARISON / 10;
-        if (HistoryCheck.compareHashes(pair, following.get())) {
-          checksSinceComparison = 0;
-        }
+        HistoryCheck.compareHashes(pair, following.get())
+            .ifPresentOrElse(PairMonitor::logInconclusive, () -> checksSinceComparison = 0);
       }
     }
     return INTERVAL;
+  }
+
+  private static void logInconclusive(HistoryCheck.Inconclusive reason) {
+    if (reason != HistoryCheck.Inconclusive.COMPACTED) {
+      LOG.atWarn()
+          .addKeyValue("reason", reason.message)
+          .log("cannot compare the standby's data with its primary's");
+    }
   }
 
   private void publish() {

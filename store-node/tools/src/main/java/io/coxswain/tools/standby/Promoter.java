@@ -6,6 +6,7 @@ import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.api.standby.StandbyState.Role;
 import io.coxswain.api.standby.StandbyStatus;
 import io.coxswain.client.Failures;
+import io.coxswain.tools.standby.HistoryCheck.Inconclusive;
 import io.coxswain.tools.standby.PairTable.Match;
 import java.io.IOException;
 import java.util.List;
@@ -23,6 +24,9 @@ public final class Promoter {
   /// The comparison is retried, because a compaction between the two hashes makes them
   /// incomparable.
   private static final int HASH_ATTEMPTS = 5;
+
+  private static final String CHANGED_MEANWHILE =
+      "this cluster was promoted or recovered meanwhile; check its status";
 
   private final Pair pair;
   private final Replicator replicator;
@@ -52,10 +56,11 @@ public final class Promoter {
       compareData();
       catchUp();
       // Check again, because comparing the data can take minutes.
-      requireReadyForPromotion(readPairState(pair.local().describe()));
+      match = readPairState(pair.local().describe());
+      requireReadyForPromotion(match);
     }
     try {
-      demoteAndPromote(standby);
+      demoteAndPromote(standby, match.remote());
     } catch (IOException failed) {
       throw new IOException(
           "the switchover is incomplete, and both clusters may reject writes: %s. Promote this cluster again. If one cluster stays down, promote the other with --force."
@@ -104,19 +109,25 @@ public final class Promoter {
   /// still accepts writes.
   private void compareData() throws IOException {
     progress.accept("Comparing the data of both clusters.");
-    for (int attempt = 0; attempt < HASH_ATTEMPTS; attempt++) {
+    for (int attempt = 1; ; attempt++) {
       catchUp();
       Match match = pair.readState();
       if (!match.canReplicate() || !match.localIsSecond()) {
         throw new Conflict(match.message());
       }
-      if (replicator.hashesMatched() || HistoryCheck.compareHashes(pair, match)) {
+      Optional<Inconclusive> unknown =
+          replicator.hashesMatched() ? Optional.empty() : HistoryCheck.compareHashes(pair, match);
+      if (unknown.isEmpty()) {
         return;
       }
+      // A missing majority is retried once, because a voter that has just compacted the revision
+      // reports no hash.
+      if (attempt == HASH_ATTEMPTS || (unknown.get() != Inconclusive.COMPACTED && attempt > 1)) {
+        throw new IOException(
+            "it is unknown whether both clusters have the same data: %s. Nothing was changed."
+                .formatted(unknown.get().message));
+      }
     }
-    throw new IOException(
-        "the primary was compacted during each of %d comparisons, so nothing was changed; compact less often, and try again"
-            .formatted(HASH_ATTEMPTS));
   }
 
   private void catchUp() throws IOException {
@@ -129,11 +140,11 @@ public final class Promoter {
         "the standby is still behind its primary; wait until its lag is small, and try again");
   }
 
-  private void demoteAndPromote(StandbyStatus standby) throws IOException {
+  private void demoteAndPromote(StandbyStatus standby, StandbyStatus primary) throws IOException {
     StandbyStatus demoted =
         pair.remote()
             .applyChange(
-                StandbyChange.newBuilder()
+                Epochs.changeOf(primary)
                     .setDemote(
                         StandbyChange.Demote.newBuilder().setSuccessor(standby.getIncarnation())));
     progress.accept("The primary has stopped accepting writes.");
@@ -187,13 +198,15 @@ public final class Promoter {
     StandbyStatus promoted =
         pair.local()
             .applyChange(
-                StandbyChange.newBuilder()
+                Epochs.changeOf(local)
                     .setForce(
                         StandbyChange.Force.newBuilder()
                             .setBumpRevision(bump)
                             .setUnlessFenced(!PairTable.isFenced(local))));
     if (!PairTable.isPrimary(promoted)) {
-      throw unfenceRequiredError();
+      throw PairTable.isFenced(promoted)
+          ? unfenceRequiredError()
+          : new IOException(CHANGED_MEANWHILE);
     }
     progress.accept(
         "This cluster is the primary, at revision %d. It lacks the other cluster's writes after revision %d."
@@ -245,7 +258,7 @@ public final class Promoter {
       }
       if (!PairTable.isFenced(
           pair.local().applyChange(Pair.fenceRequest(match.local(), match.remote())))) {
-        throw new IOException("this cluster was promoted or recovered meanwhile; check its status");
+        throw new IOException(CHANGED_MEANWHILE);
       }
     }
     progress.accept("This cluster is fenced. Restart its clients against the other cluster.");

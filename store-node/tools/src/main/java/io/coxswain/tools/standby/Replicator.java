@@ -60,7 +60,7 @@ public final class Replicator {
   }
 
   /// Whether the hashes matched in the comparison before the first replay. False if that comparison
-  /// has not run, or a compaction made it inconclusive.
+  /// has not run, or was inconclusive.
   boolean hashesMatched() {
     return hashesMatched;
   }
@@ -99,7 +99,7 @@ public final class Replicator {
     status = match.local();
     if (match.isLocalSolePrimary() && status.getState().getPromotion().getMustFence()) {
       applyLocalChange(
-          StandbyChange.newBuilder()
+          Epochs.changeOf(status)
               .setFenced(
                   StandbyChange.Fenced.newBuilder()
                       .setStartIndex(Epochs.lastPromotionIndex(status))));
@@ -109,7 +109,7 @@ public final class Replicator {
 
   void attachToPrimary(Match match) throws IOException {
     applyLocalChange(
-        StandbyChange.newBuilder()
+        Epochs.changeOf(match.local())
             .setAttach(
                 StandbyChange.Attach.newBuilder()
                     .setDemotedIndex(match.local().getState().getDemotedIndex())
@@ -129,7 +129,7 @@ public final class Replicator {
     HistoryCheck.requireNoDivergence(log.getAppliedIndex() >= at.getIndex(), pair, match);
     if (match.state() == PairState.FOLLOWING
         && !comparedClusterId.equals(OptionalLong.of(log.getClusterId()))) {
-      hashesMatched = HistoryCheck.compareHashes(pair, match);
+      hashesMatched = HistoryCheck.compareHashes(pair, match).isEmpty();
       comparedClusterId = OptionalLong.of(log.getClusterId());
     }
     if (read.isEmpty()) {
@@ -162,11 +162,39 @@ public final class Replicator {
                 Conflict.SEED_AGAIN));
   }
 
-  /// Replays entries into the standby. Another replicator may apply some of them at the same time.
+  /// Replays entries of the primary, with its verdict on each demotion and fence.
   ///
   /// @return whether the standby accepts further entries
   private boolean replay(long firstIndex, List<ByteString> entries) throws IOException {
     long incarnation = replayPosition().getIncarnation();
+    int from = 0;
+    for (int i = 0; i < entries.size(); i++) {
+      Optional<RoleEntry> role = RoleEntry.parse(incarnation, firstIndex + i, entries.get(i));
+      if (role.isPresent()) {
+        // Send the earlier writes first, so that the standby gets them even without a verdict.
+        if (!send(incarnation, firstIndex + from, entries.subList(from, i))
+            || !sendVerdict(role.get())) {
+          return false;
+        }
+        from = i + 1;
+      }
+    }
+    return send(incarnation, firstIndex + from, entries.subList(from, entries.size()));
+  }
+
+  private boolean sendVerdict(RoleEntry entry) throws IOException {
+    Match later = pair.readState();
+    status = later.local();
+    Optional<ByteString> resolved = entry.resolve(later);
+    return resolved.isPresent()
+        && send(entry.incarnation(), entry.index(), List.of(resolved.get()));
+  }
+
+  /// Proposes entries to the standby. Another replicator may apply some of them at the same time.
+  ///
+  /// @return whether the standby accepts further entries
+  private boolean send(long incarnation, long firstIndex, List<ByteString> entries)
+      throws IOException {
     long window = entries.size();
     while (isReplaying()) {
       long next = replayPosition().getIndex() + 1;

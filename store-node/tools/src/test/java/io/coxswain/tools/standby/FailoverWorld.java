@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.api.etcd.AlarmType;
 import io.coxswain.api.standby.BootstrapVerdict;
 import io.coxswain.api.standby.PairState;
+import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.api.standby.StandbyStatus;
 import io.coxswain.server.base.version.FeatureLevel;
 import io.coxswain.server.statemachine.apply.LoggedState;
@@ -24,11 +25,14 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.LongConsumer;
 
-/// Two sites at feature level 2 or 3, in which any command runs at any time, between crashes, quorum
-/// recoveries, restores and rebuilt sites. A link that is cut in one direction also stands for
-/// outdated credentials. Unlike [SwitchoverWorld], it may lose writes.
+/// Two sites at any feature levels from 2 on, in which any command runs at any time, between crashes,
+/// quorum recoveries, restores, rebuilt sites, corrupt members and [LateMessages]. A link that is cut
+/// in one direction also stands for outdated credentials. Unlike [SwitchoverWorld], it may lose writes.
 public final class FailoverWorld implements LongConsumer {
-  private static final int STEPS = 200;
+  private static final int STEPS = 250;
+
+  /// Values of [UnreliableCluster#voters] with an intact majority.
+  private static final List<String> VOTERS = List.of("0", "000", "100", "-00", "11000", "1-000");
 
   final Set<PairState> reached = EnumSet.noneOf(PairState.class);
 
@@ -37,7 +41,12 @@ public final class FailoverWorld implements LongConsumer {
   private Random random = new Random(0);
   private Path directory = Path.of("");
   private PromotionModel model = new PromotionModel();
+  private LateMessages late = new LateMessages();
   private long ids;
+
+  /// Whether anything has happened since the last seed that may end the replication: a forced
+  /// promotion, a fence, lost data or a lost cluster. Nothing else may make a new seed necessary.
+  private boolean mayBeBroken;
 
   /// Whether calls fail at random, and other commands run between them.
   private boolean racing;
@@ -50,6 +59,7 @@ public final class FailoverWorld implements LongConsumer {
   public void accept(long seed) {
     random = new Random(new SplittableRandom(seed).nextLong());
     model = new PromotionModel();
+    late = new LateMessages();
     racing = false;
     ids = 0;
     Arrays.fill(cut, false);
@@ -62,6 +72,7 @@ public final class FailoverWorld implements LongConsumer {
         for (int step = 0; step < STEPS; step++) {
           step(random.nextInt(2));
           checkBothSitesAgree();
+          checkReplicationContinues();
         }
         settle();
       } finally {
@@ -77,7 +88,7 @@ public final class FailoverWorld implements LongConsumer {
 
   private void step(int site) throws IOException {
     LoggedState cluster = sites.get(site);
-    switch (random.nextInt(24)) {
+    switch (random.nextInt(30)) {
       case 0, 1 -> cut[site] = random.nextInt(3) == 0;
       case 2 -> model.flush(cluster);
       case 3 -> damage(site);
@@ -91,11 +102,19 @@ public final class FailoverWorld implements LongConsumer {
       case 10 -> refuseAlarmedStandby(site);
       case 11 -> diverge(site);
       case 12, 13, 14 -> cluster.put("k" + random.nextInt(8), "v" + ++ids);
+      case 15, 16, 17, 18, 19, 20 -> deliverLate(site);
       default -> {
         racing = true;
         anyCommand(site);
         racing = false;
       }
+    }
+  }
+
+  private void deliverLate(int site) throws IOException {
+    Optional<LateMessages.Message> chosen = late.choose(site, sites.get(site).level(), random);
+    if (chosen.isPresent()) {
+      late.deliver(chosen.get(), observed(site, chosen.get().consent()));
     }
   }
 
@@ -106,14 +125,18 @@ public final class FailoverWorld implements LongConsumer {
       case 1 -> {
         LoggedState restored = newCluster();
         restored.restore(sites.get(random.nextInt(2)));
-        sites.set(site, restored).close();
+        replace(site, restored);
       }
       case 2 -> rebuild(site);
       default -> {
         if (cluster.level() == FeatureLevel.TWO) {
           cluster.raise(FeatureLevel.THREE, 0);
           model.flush(cluster);
+        } else if (cluster.level() == FeatureLevel.THREE && random.nextBoolean()) {
+          cluster.raise(FeatureLevel.FOUR, 0);
+          model.flush(cluster);
         } else {
+          mayBeBroken = true;
           model.recover(cluster, ++ids);
         }
       }
@@ -127,7 +150,7 @@ public final class FailoverWorld implements LongConsumer {
       assertThat(cut[site]).as("waits for a silent site").isFalse();
     } else {
       assertThat(cut[site] || sites.get(1 - site).revision() == 1).as("may bootstrap").isTrue();
-      sites.set(site, newCluster()).close();
+      replace(site, newCluster());
     }
   }
 
@@ -252,10 +275,18 @@ public final class FailoverWorld implements LongConsumer {
     reached.add(match(0).state());
   }
 
+  private void checkReplicationContinues() throws IOException {
+    Match match = match(0);
+    assertThat(mayBeBroken || match.canReplicate())
+        .as("an undamaged pair replicates, but %s", match.message())
+        .isTrue();
+  }
+
   /// The documented remedies lead from every state to a pair that can switch over.
   private void settle() throws IOException {
     Arrays.fill(cut, false);
     replicate(0);
+    checkReplicationContinues();
     if (primaries() == 0) {
       promoter(0, true).forcePromotion(Promoter.BUMP_REVISION, true);
     } else if (primaries() == 2) {
@@ -272,11 +303,17 @@ public final class FailoverWorld implements LongConsumer {
 
   private void seed(int site) throws IOException {
     LoggedState standby = newCluster();
-    sites.set(site, standby).close();
+    replace(site, standby);
     standby.restore(sites.get(1 - site));
     standby.follow(sites.get(1 - site));
     model.seeded(standby, sites.get(1 - site));
     model.flush(standby);
+    mayBeBroken = false;
+  }
+
+  private void replace(int site, LoggedState cluster) throws IOException {
+    sites.set(site, cluster).close();
+    mayBeBroken = true;
   }
 
   private LoggedState newCluster() throws IOException {
@@ -284,7 +321,11 @@ public final class FailoverWorld implements LongConsumer {
         new LoggedState(
             Files.createTempDirectory(directory, "cluster"),
             ++ids,
-            random.nextInt(4) == 0 ? FeatureLevel.TWO : FeatureLevel.THREE);
+            switch (random.nextInt(6)) {
+              case 0 -> FeatureLevel.TWO;
+              case 1, 2 -> FeatureLevel.THREE;
+              default -> FeatureLevel.HIGHEST;
+            });
     model.bootstrapped(cluster);
     model.flush(cluster);
     return cluster;
@@ -307,11 +348,9 @@ public final class FailoverWorld implements LongConsumer {
   }
 
   private Pair pair(int site, boolean consent) {
-    UnreliableCluster local = new UnreliableCluster(sites.get(site));
-    local.observer = model.observer(local.state, consent);
+    UnreliableCluster local = recorded(site, consent);
     local.disturbance = this::disturb;
-    UnreliableCluster remote = new UnreliableCluster(sites.get(1 - site));
-    remote.observer = model.observer(remote.state, false);
+    UnreliableCluster remote = recorded(1 - site, false);
     remote.disturbance =
         () -> {
           if (cut[site]) {
@@ -320,6 +359,44 @@ public final class FailoverWorld implements LongConsumer {
           disturb();
         };
     return local.pairedWith(remote);
+  }
+
+  /// A client whose changes may arrive again, or only after the call has failed.
+  private UnreliableCluster recorded(int site, boolean consent) {
+    UnreliableCluster cluster = observed(site, consent);
+    cluster.voters = VOTERS.get(random.nextInt(VOTERS.size()));
+    cluster.network =
+        change -> {
+          late.record(site, cluster.state, change, consent);
+          if (racing && random.nextInt(20) == 0) {
+            throw new IOException("the call has timed out");
+          }
+        };
+    return cluster;
+  }
+
+  private UnreliableCluster observed(int site, boolean consent) {
+    UnreliableCluster cluster = new UnreliableCluster(sites.get(site));
+    UnreliableCluster.Observer promotions = model.observer(cluster.state, consent);
+    cluster.observer =
+        (before, change, after) -> {
+          if (!PairTable.isPrimary(before) && PairTable.isPrimary(after)) {
+            late.countPromotion(cluster.state);
+          }
+          mayBeBroken |= !before.getState().equals(after.getState()) && endsPair(site, change);
+          promotions.changed(before, change, after);
+        };
+    return cluster;
+  }
+
+  /// Whether a change that takes effect in a site ends the replication. A demotion does so if it
+  /// arrives after its successor was replaced, which the primary cannot know.
+  private boolean endsPair(int site, StandbyChange change) throws IOException {
+    return change.hasForce()
+        || change.hasFence()
+        || (change.hasDemote()
+            && change.getDemote().getSuccessor()
+                != sites.get(1 - site).describe().getIncarnation());
   }
 
   private static boolean succeeds(Command command) {

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ReplicatorTest {
@@ -146,6 +147,72 @@ class ReplicatorTest {
     assertThat(recovered.state.role().isPrimary()).isTrue();
   }
 
+  @ParameterizedTest
+  @CsvSource({"100, 000", "000, 100", "100, 200", "11000, -00", "1-000, 0"})
+  void aCorruptMinorityStopsNeitherTheReplicationNorASwitchover(String primary, String standby)
+      throws IOException {
+    east.voters = primary;
+    west.voters = standby;
+    east.state.put("a", "1");
+
+    new Promoter(west.pairedWith(east), printed::add).switchOver();
+
+    assertThat(west.state.put("b", "2")).isTrue();
+    assertThat(west.state.content()).contains("a=1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"011, 000", "000, 011", "-11, 0", "00111, 100"})
+  void majoritiesThatDifferHaveDiverged(String primary, String standby) throws IOException {
+    east.voters = primary;
+    west.voters = standby;
+
+    assertThatThrownBy(replicator(west, east)::step)
+        .hasMessageContaining("differs from its primary");
+
+    assertThat(west.describe().getState().getDiverged()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "012, 000, primary",
+    "01-, 0, primary",
+    "0011, 0, primary",
+    "00--1, 0, primary",
+    "000, 012, standby",
+    "111, 0-2, standby"
+  })
+  void withoutAMajorityTheReplicationContinuesAndASwitchoverIsRefused(
+      String primary, String standby, String undecided) throws IOException {
+    east.voters = primary;
+    west.voters = standby;
+    east.state.put("a", "1");
+
+    assertThat(replicator(west, east).step()).isEqualTo(Replicator.Progress.CURRENT);
+    assertThatThrownBy(new Promoter(west.pairedWith(east), printed::add)::switchOver)
+        .hasMessageContainingAll("no majority of the " + undecided, "Nothing was changed");
+    assertThat(east.state.put("b", "2")).isTrue();
+
+    east.voters = "000";
+    west.voters = "000";
+    new Promoter(west.pairedWith(east), printed::add).switchOver();
+    assertThat(west.state.content()).contains("a=1", "b=2");
+  }
+
+  @Test
+  void aForcedPromotionEndsAboveRecoveriesThatTheStandbyHasNotSeen() throws IOException {
+    for (int recovery = 1; recovery <= 9; recovery++) {
+      east.state.flush();
+      east.state.recoverAs(EAST + recovery);
+      east.state.put("a", "1");
+    }
+    east.disturbance = DOWN;
+
+    new Promoter(west.pairedWith(east), printed::add).forcePromotion(Promoter.BUMP_REVISION, false);
+
+    assertThat(west.state.revision()).isGreaterThan(east.state.revision());
+  }
+
   @Test
   void releasedEntriesAreReadFromTheBackups() throws IOException {
     Archives archives = archives();
@@ -198,6 +265,7 @@ class ReplicatorTest {
       east.state.recoverAs(EAST + recovery);
     }
     UnreliableCluster north = cluster(7);
+    north.state.restore(east.state);
     north.state.follow(east.state);
 
     new Promoter(west.pairedWith(east), printed::add).forcePromotion(1000, false);

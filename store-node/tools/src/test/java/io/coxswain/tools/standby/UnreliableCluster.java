@@ -9,6 +9,7 @@ import io.coxswain.api.standby.RequestLimits;
 import io.coxswain.api.standby.SiteReport;
 import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.api.standby.StandbyStatus;
+import io.coxswain.api.standby.VoterHashes;
 import io.coxswain.server.statemachine.apply.LoggedState;
 import java.io.IOException;
 import java.util.List;
@@ -24,6 +25,10 @@ final class UnreliableCluster implements Cluster {
   /// The entries below this index are released.
   long firstIndex = 1;
 
+  /// One character for each voter: the error in its hash, which is 0 if its data is intact, or `-`
+  /// if it is down.
+  String voters = "0";
+
   /// What the only member reports, apart from its alarms.
   final DescribeResponse.Builder member = DescribeResponse.newBuilder();
 
@@ -31,8 +36,16 @@ final class UnreliableCluster implements Cluster {
   SiteReport site = SiteReport.getDefaultInstance();
   Observer observer = (_, _, _) -> {};
 
+  Network network = _ -> {};
+
+  /// Sees each change before it is applied, and may fail the call instead.
+  interface Network {
+    void send(StandbyChange change) throws IOException;
+  }
+
   interface Observer {
-    void changed(StandbyStatus before, StandbyChange change, StandbyStatus after);
+    void changed(StandbyStatus before, StandbyChange change, StandbyStatus after)
+        throws IOException;
   }
 
   interface Disturbance {
@@ -90,6 +103,7 @@ final class UnreliableCluster implements Cluster {
   @Override
   public StandbyStatus applyChange(StandbyChange.Builder change) throws IOException {
     return disturbed(() -> {
+      network.send(change.build());
       StandbyStatus before = state.describe();
       StandbyStatus after = state.change(change.build());
       observer.changed(before, change.build(), after);
@@ -105,8 +119,23 @@ final class UnreliableCluster implements Cluster {
   }
 
   @Override
-  public Optional<HashKVResponse> hash(long revision) throws IOException {
-    return disturbed(() -> state.hash(revision));
+  public Optional<VoterHashes> hashVoters(long revision) throws IOException {
+    return disturbed(() -> state.hash(revision).map(this::hashesOfVoters));
+  }
+
+  private VoterHashes hashesOfVoters(HashKVResponse correct) {
+    VoterHashes.Builder found = VoterHashes.newBuilder().setVoterCount(voters.length());
+    for (int id = 0; id < voters.length(); id++) {
+      if (voters.charAt(id) != '-') {
+        found.putHashes(
+            id,
+            VoterHashes.Hash.newBuilder()
+                .setHash(correct.getHash() + Character.digit(voters.charAt(id), 10))
+                .setCompactRevision(correct.getCompactRevision())
+                .build());
+      }
+    }
+    return found.build();
   }
 
   private <T> T disturbed(Call<T> call) throws IOException {

@@ -1,5 +1,6 @@
 package io.coxswain.server.cluster.monitor;
 
+import io.coxswain.api.standby.VoterHashes;
 import io.coxswain.raft.quorum.Quorum;
 import io.coxswain.server.storage.mvcc.KvHashResult;
 import java.util.List;
@@ -18,11 +19,11 @@ import java.util.stream.Collectors;
 ///
 /// @param memberCount the size of the cluster, including members that did not respond
 /// @param hashes the hashes, by member ID
-record HashComparison(int memberCount, Map<Long, KvHashResult> hashes) {
+public record HashComparison(int memberCount, Map<Long, KvHashResult> hashes) {
   /// The member ID in an alarm that concerns the whole cluster.
   static final long WHOLE_CLUSTER = 0;
 
-  HashComparison {
+  public HashComparison {
     hashes = Map.copyOf(hashes);
   }
 
@@ -61,6 +62,22 @@ record HashComparison(int memberCount, Map<Long, KvHashResult> hashes) {
                         answer.getValue().hashRevision(),
                         answer.getValue().compactRevision()))
             .collect(Collectors.joining(", "));
+  }
+
+  /// The hashes of these members, for a replicator that compares two clusters.
+  public VoterHashes ofVoters(List<Long> voters) {
+    VoterHashes.Builder found = VoterHashes.newBuilder().setVoterCount(voters.size());
+    hashes.forEach((member, result) -> {
+      if (voters.contains(member)) {
+        found.putHashes(
+            member,
+            VoterHashes.Hash.newBuilder()
+                .setHash(result.hash())
+                .setCompactRevision(result.compactRevision())
+                .build());
+      }
+    });
+    return found.build();
   }
 
   private Set<Long> corruptMembers(Scope scope) {

@@ -2,12 +2,14 @@ package io.coxswain.server.frontend.admin;
 
 import com.google.protobuf.UnknownFieldSet;
 import io.coxswain.api.standby.DescribeStandbyRequest;
+import io.coxswain.api.standby.HashVotersRequest;
 import io.coxswain.api.standby.PublishResponse;
 import io.coxswain.api.standby.RequestLimits;
 import io.coxswain.api.standby.SiteReport;
 import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.api.standby.StandbyGrpc;
 import io.coxswain.api.standby.StandbyStatus;
+import io.coxswain.api.standby.VoterHashes;
 import io.coxswain.server.base.version.FeatureLevel;
 import io.coxswain.server.base.world.Clock;
 import io.coxswain.server.statemachine.apply.StandbyChanges;
@@ -20,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /// Implements `coxswain.standby.v1.Standby`, which reads and changes the cluster's standby state.
@@ -31,6 +34,7 @@ public final class StandbyService extends StandbyGrpc.StandbyImplBase {
   private final Proposals proposals;
   private final Reads reads;
   private final AppliedStatus status;
+  private final LongFunction<CompletableFuture<VoterHashes>> voterHashes;
   private final Supplier<FeatureLevel> level;
   private final RequestLimits limits;
   private final Clock clock;
@@ -47,12 +51,14 @@ public final class StandbyService extends StandbyGrpc.StandbyImplBase {
       Proposals proposals,
       Reads reads,
       AppliedStatus status,
+      LongFunction<CompletableFuture<VoterHashes>> voterHashes,
       Supplier<FeatureLevel> level,
       RequestLimits limits,
       Clock clock) {
     this.proposals = proposals;
     this.reads = reads;
     this.status = status;
+    this.voterHashes = voterHashes;
     this.level = level;
     this.limits = limits;
     this.clock = clock;
@@ -80,6 +86,12 @@ public final class StandbyService extends StandbyGrpc.StandbyImplBase {
     published = Optional.of(new Published(report, clock.nanoTime()));
     UnaryResponses.send(
         client, CompletableFuture.completedFuture(PublishResponse.getDefaultInstance()));
+  }
+
+  @Override
+  public void hashVoters(HashVotersRequest request, StreamObserver<VoterHashes> client) {
+    UnaryResponses.send(
+        client, reads.awaitReadIndex().thenCompose(_ -> voterHashes.apply(request.getRevision())));
   }
 
   private CompletableFuture<StandbyStatus> currentStatus() {

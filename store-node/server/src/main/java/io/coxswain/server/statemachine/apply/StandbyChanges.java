@@ -17,10 +17,13 @@ public final class StandbyChanges {
 
   /// Removes the parts of a change that need a higher feature level. Returns empty if none is left.
   public static Optional<StandbyChange> restrictToLevel(FeatureLevel level, StandbyChange change) {
-    if (!level.isBelow(FeatureLevel.THREE)) {
+    if (!level.isBelow(FeatureLevel.FOUR)) {
       return Optional.of(change);
     }
-    StandbyChange.Builder restricted = change.toBuilder();
+    StandbyChange.Builder restricted = change.toBuilder().clearExpected();
+    if (!level.isBelow(FeatureLevel.THREE)) {
+      return Optional.of(restricted.build());
+    }
     if (change.hasFence()) {
       restricted.getFenceBuilder().clearCause();
     } else if (change.hasForce()) {
@@ -36,7 +39,7 @@ public final class StandbyChanges {
   public static StandbyChange prepareForProposal(StandbyChange change) {
     switch (change.getChangeCase()) {
       case REPLAY -> {
-        return StandbyChange.newBuilder().setReplay(prepareForProposal(change.getReplay())).build();
+        return change.toBuilder().setReplay(prepareForProposal(change.getReplay())).build();
       }
       case DEMOTE ->
           require(change.getDemote().getSuccessor() != 0, "a demotion needs a successor");
@@ -99,6 +102,13 @@ public final class StandbyChanges {
 
   private static void validate(Command command, String name) {
     ForeignRequests.validate(command, name);
+    if (command instanceof Command.Standby(var change, _) && affectsStandby(command)) {
+      require(
+          !change.hasExpected(),
+          name
+              + " is a demotion or fence that the primary may have ignored; upgrade the"
+              + " replicator");
+    }
     if (command instanceof Command.ChangeTenants(var change) && change.hasPut()) {
       require(
           TenantRules.validate(change.getPut()).equals(change.getPut()),

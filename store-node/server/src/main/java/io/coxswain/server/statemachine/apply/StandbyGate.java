@@ -6,6 +6,7 @@ import io.coxswain.api.backup.ReplayStart;
 import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.EmptyResponse;
 import io.coxswain.api.raftpb.TimingChange;
+import io.coxswain.api.standby.Epoch;
 import io.coxswain.api.standby.LogPosition;
 import io.coxswain.api.standby.Promotion;
 import io.coxswain.api.standby.StandbyChange;
@@ -96,6 +97,15 @@ public final class StandbyGate implements Executor {
   Result apply(
       Command.Standby command, LogPosition localPosition, ClusterLevel features, ApplyGroup group) {
     StandbyChange change = command.request();
+    if (!change.hasExpected() || change.getExpected().equals(epochOf(state, features))) {
+      applyChange(command, localPosition, group);
+    }
+    long revision = keys.revision(group);
+    return new Result.Done(status(state, revision, features), revision);
+  }
+
+  private void applyChange(Command.Standby command, LogPosition localPosition, ApplyGroup group) {
+    StandbyChange change = command.request();
     switch (change.getChangeCase()) {
       case REPLAY -> replay(change.getReplay(), command.entries(), group);
       case DEMOTE -> demote(change.getDemote(), localPosition);
@@ -108,8 +118,6 @@ public final class StandbyGate implements Executor {
       case CHANGE_NOT_SET -> {}
     }
     put(group.batch(), state);
-    long revision = keys.revision(group);
-    return new Result.Done(status(state, revision, features), revision);
   }
 
   public static StandbyStatus status(StandbyState state, long revision, ClusterLevel features) {
@@ -118,6 +126,17 @@ public final class StandbyGate implements Executor {
         .setRevision(revision)
         .setIncarnation(features.incarnation())
         .addAllEarlierIncarnations(features.earlier())
+        .setEpoch(epochOf(state, features))
+        .build();
+  }
+
+  private static Epoch epochOf(StandbyState state, ClusterLevel features) {
+    return Epoch.newBuilder()
+        .setIncarnation(features.incarnation())
+        .setPromotionIndex(
+            state.getRole() == Role.FENCED
+                ? state.getFence().getTargetEpoch()
+                : state.getPromotion().getStart().getIndex())
         .build();
   }
 
@@ -257,7 +276,8 @@ public final class StandbyGate implements Executor {
   }
 
   /// If the change demotes or fences the primary, returns the incarnation ID of the cluster that
-  /// replaces it. Otherwise returns 0.
+  /// replaces it. Otherwise returns 0. The replicator leaves out the changes that the primary
+  /// ignored (decision 095).
   private static long successorIncarnation(StandbyChange change, LogPosition primary) {
     if (change.hasDemote() && change.getDemote().getSuccessor() != primary.getIncarnation()) {
       return change.getDemote().getSuccessor();

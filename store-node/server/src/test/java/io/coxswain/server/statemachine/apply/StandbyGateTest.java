@@ -19,6 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StandbyGateTest {
   private static final long EAST = 0xea;
@@ -164,6 +166,46 @@ class StandbyGateTest {
                     StandbyChanges.restrictToLevel(FeatureLevel.TWO, change.build()).stream()))
         .containsExactly(
             change().setFence(fence.clear()).build(), change().setForce(force.clear()).build());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"TWO, false", "THREE, false", "FOUR, true"})
+  void anExpectedEpochIsProposedFromLevelFour(FeatureLevel level, boolean kept) throws IOException {
+    StandbyChange demote =
+        change()
+            .setDemote(StandbyChange.Demote.newBuilder().setSuccessor(WEST))
+            .setExpected(primary.describe().getEpoch())
+            .build();
+
+    assertThat(StandbyChanges.restrictToLevel(level, demote).orElseThrow().hasExpected())
+        .isEqualTo(kept);
+  }
+
+  @Test
+  void aRecoveryRaisesTheRevisionOnlyWhereWritesAreAccepted() throws IOException {
+    primary.put("a", "1");
+    standby.change(pending());
+    primary.flush();
+    standby.flush();
+
+    primary.recoverAs(EAST + 1);
+    standby.recoverAs(WEST + 1);
+
+    long raised = 2 + LevelEntries.RECOVERY_BUMP;
+    assertThat(primary.revision()).isEqualTo(raised);
+    assertThat(primary.hash(raised - 1)).as("the hash of a compacted revision").isEmpty();
+    assertThat(primary.describe().getEarlierIncarnations(0).getRevision()).isEqualTo(2);
+    assertThat(standby.revision()).isEqualTo(2);
+    primary.crash();
+    assertThat(primary.revision()).as("after the entry was applied again").isEqualTo(raised);
+
+    primary.change(
+        change()
+            .setFence(StandbyChange.Fence.newBuilder().setTarget(EAST + 1).setSuccessor(WEST))
+            .build());
+    primary.flush();
+    primary.recoverAs(EAST + 2);
+    assertThat(primary.revision()).as("of a fenced cluster").isEqualTo(raised);
   }
 
   @Test
