@@ -27,6 +27,7 @@ calm:
     coxswain_tenant_limit{tenant="cart", resource="watchers"}: 1000+0x120
     coxswain_tenant_rejected_total{tenant="cart", resource="watchers"}: 0+0x20 3+0x99
     coxswain_disk_free_bytes: 10000-5x120
+    coxswain_disk_low: 0+0x120
     coxswain_client_connections: 500+0x120
     coxswain_client_connections_limit: 1000+0x120
     coxswain_finding{cause="SlowDisk"}: 1+0x120
@@ -244,6 +245,13 @@ stories:
     quiet until: 89
     by: 91
     fires: {CoxswainDiskFillingUp: *member}
+
+  - story: Another program fills a disk
+    config-1:
+      coxswain_disk_low: 0+0x9 1+0x110
+    quiet until: 11
+    by: 12
+    fires: {CoxswainDiskLow: *member}
 
   - story: A client leaks connections
     config-1:

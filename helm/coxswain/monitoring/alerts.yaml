@@ -167,6 +167,15 @@ groups:
           description: Raise spec.storage.size of StoreCluster {{ $labels.storecluster }}, or free space if the disk is shared.
           runbook: docs/monitoring.md#coxswaindiskfillingup
 
+      - alert: CoxswainDiskLow
+        expr: max by (namespace, storecluster, instance) (coxswain_disk_low) == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: Member {{ $labels.namespace }}/{{ $labels.instance }} is short of disk space.
+          description: It stops when its disk is full, and writes stop if too few other voters have space. Raise spec.storage.size of StoreCluster {{ $labels.storecluster }}, or free space if the disk is shared.
+          runbook: docs/monitoring.md#coxswaindisklow
+
       - alert: CoxswainConnectionsNearlyUsedUp
         expr: coxswain_client_connections / coxswain_client_connections_limit > 0.9
         for: 10m

@@ -11,7 +11,7 @@ final class AppendEntriesHandler {
 
   /// Appends the entries if the log matches at the preceding index (thesis 3.5).
   void append(Message.Append append) {
-    if (core.isInstallingSnapshot()) {
+    if (core.isInstallingSnapshot() || !core.appendsAllowed) {
       return;
     }
     if (!isWellFormed(append)) {

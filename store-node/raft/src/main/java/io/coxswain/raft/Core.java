@@ -53,6 +53,9 @@ final class Core {
   private Input.RankLast rankedLast = new Input.RankLast(List.of(), List.of());
   private long ignoredMessages;
 
+  /// See [Input.AllowAppends].
+  boolean appendsAllowed = true;
+
   /// See [RaftNode#lostEntryIndex()].
   long lostIndex;
 
@@ -97,6 +100,7 @@ final class Core {
       case Input.StepDown(long successor) -> stepDown(successor);
       case Input.WidenTimer(long electionNanos) -> timing.setLocalMinElectionTimeout(electionNanos);
       case Input.AwaitQuorum(long nanos) -> timing.setQuorumWait(nanos);
+      case Input.AllowAppends(boolean allowed) -> appendsAllowed = allowed;
       case Input.RankLast ranking -> rankedLast = ranking;
       case Input.Hint hint -> {
         trackLiveness(hint);

@@ -24,7 +24,7 @@ public record Entry(long term, long index, Payload payload) {
     return sizeBytesOf(payload);
   }
 
-  static long sizeBytesOf(List<Entry> entries) {
+  public static long sizeBytesOf(List<Entry> entries) {
     long sum = 0;
     for (Entry entry : entries) {
       sum += entry.sizeBytes();

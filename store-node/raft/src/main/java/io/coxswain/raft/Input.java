@@ -113,6 +113,11 @@ public sealed interface Input {
     }
   }
 
+  /// Sets whether this member's disk has space for a leader's entries. Without space, an append
+  /// counts as contact with the leader, but is otherwise ignored. That includes an empty one, because
+  /// the leader would respond to its acknowledgement by sending the missing entries again and again.
+  record AllowAppends(boolean allowed) implements Input {}
+
   /// Sets a local minimum for this member's election timeout. With 0, only the replicated timeout
   /// applies. A longer timeout is always safe, so it needs no consensus.
   record WidenTimer(long electionNanos) implements Input {

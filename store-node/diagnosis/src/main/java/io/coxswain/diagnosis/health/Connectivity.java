@@ -1,5 +1,6 @@
 package io.coxswain.diagnosis.health;
 
+import io.coxswain.api.telemetry.DiskReport;
 import io.coxswain.api.telemetry.Health.Sickness;
 import io.coxswain.api.telemetry.HealthReport;
 import io.coxswain.api.telemetry.LinkHealth;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The links between all members, as far as one member knows them.
 ///
@@ -112,6 +114,27 @@ public record Connectivity(
 
   boolean isSickOrRecovering(long member) {
     return reportOf(member).getSickness() != Sickness.NONE || reportOf(member).getRecovering();
+  }
+
+  /// The member's disk state. A member that reports none counts as having enough space.
+  public DiskReport.State diskOf(long member) {
+    return reportOf(member).getDisk().getState();
+  }
+
+  /// The members that have stopped appending for lack of space, or are about to.
+  public Set<Long> fullMembers() {
+    return reports.keySet().stream()
+        .filter(member -> diskOf(member).compareTo(DiskReport.State.FULL) >= 0)
+        .collect(Collectors.toSet());
+  }
+
+  /// Whether the cluster can commit entries without this member, as far as disk space goes.
+  boolean othersCanAppend() {
+    return !voters.contains(self)
+        || isQuorum(
+            otherVoters().stream()
+                .filter(voter -> isRunning(voter) && diskOf(voter) != DiskReport.State.STOPPED)
+                .count());
   }
 
   List<Long> otherSickVoters() {

@@ -10,6 +10,10 @@ public enum HealthCause {
       "the members keep using the link until it blocks entries",
       "lower the MTU of the pod network or the hosts' interfaces to that of the path, or allow ICMP"
           + " \"fragmentation needed\" and \"packet too big\"; measure it with ping -M do -s SIZE"),
+  DISK_FULL(
+      "DiskFull",
+      "the member is not ready, and catches up by itself when it has space",
+      "enlarge the member's volume, or delete other files from it"),
   SLOW_DISK(
       "SlowDisk", Texts.SICK, "check the member's volume and its host, or replace the member"),
   BROKEN_LINK(

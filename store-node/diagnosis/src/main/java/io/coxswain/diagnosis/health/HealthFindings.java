@@ -89,6 +89,13 @@ public record HealthFindings(Connectivity cluster, Health health, LongFunction<S
               member,
               HealthCause.SLOW_DISK,
               "has not completed the fsync of entries that the others have committed");
+      case DISK_FULL ->
+          memberFinding(
+              member,
+              HealthCause.DISK_FULL,
+              "has stopped appending entries, and needs %d MiB more free disk space"
+                  .formatted(
+                      Math.ceilDiv(cluster.reportOf(member).getDisk().getNeededBytes(), 1 << 20)));
       case APPLY_STALLED ->
           memberFinding(
               member,

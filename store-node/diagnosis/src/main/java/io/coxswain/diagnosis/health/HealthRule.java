@@ -1,5 +1,6 @@
 package io.coxswain.diagnosis.health;
 
+import io.coxswain.api.telemetry.DiskReport;
 import io.coxswain.api.telemetry.Health;
 import io.coxswain.api.telemetry.Health.Sickness;
 import io.coxswain.api.telemetry.HealthReport;
@@ -17,7 +18,7 @@ public final class HealthRule {
   private HealthRule() {}
 
   /// Returns the member's health, without the fields that depend on earlier results: `recovering`
-  /// and `findings`. It is `stalled` only if the member is cut off.
+  /// and `findings`. It is `stalled` only if the member is cut off or full.
   ///
   /// @param observation the current observation, in which this member's own report holds the result of the
   ///     previous evaluation
@@ -27,11 +28,19 @@ public final class HealthRule {
     Sickness linkSickness = leaderWorks ? checkLinkToLeader(cluster) : checkLinksToQuorum(cluster);
     boolean cutOff = linkSickness != Sickness.NONE;
     Sickness sickness = cutOff ? linkSickness : checkLag(observation, leaderWorks);
+    // A member without space stays in service for reads if it is current and nobody can commit.
+    boolean full =
+        !cutOff
+            && cluster.diskOf(cluster.self()) == DiskReport.State.STOPPED
+            && (sickness != Sickness.NONE || cluster.othersCanAppend());
+    if (full) {
+      sickness = Sickness.DISK_FULL;
+    }
     // Starvation comes first, because it makes links look silent and every stage lag.
     boolean starved = cluster.isPausedFarMoreThanQuorum() && observation.starved();
     return Health.newBuilder()
         .setSickness(starved ? Sickness.STARVED : sickness)
-        .setStalled(cutOff)
+        .setStalled(cutOff || full)
         .setLeaderWorks(leaderWorks)
         .setQuorumRefuses(cluster.refusedConnectionsPreventQuorum())
         .addAllBrokenLinks(cluster.brokenLinks())

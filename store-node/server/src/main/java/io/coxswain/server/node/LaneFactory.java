@@ -1,6 +1,7 @@
 package io.coxswain.server.node;
 
 import io.coxswain.api.etcd.AlarmType;
+import io.coxswain.api.telemetry.DiskReport;
 import io.coxswain.api.telemetry.TimingPolicy;
 import io.coxswain.server.base.config.NodeConfig;
 import io.coxswain.server.base.version.FormatFile;
@@ -16,6 +17,7 @@ import io.coxswain.server.cluster.consensus.UnappliedRevocations;
 import io.coxswain.server.cluster.forward.LeaderCalls;
 import io.coxswain.server.cluster.forward.LeaseForwarding;
 import io.coxswain.server.cluster.health.HealthMonitor;
+import io.coxswain.server.cluster.monitor.AppendGate;
 import io.coxswain.server.cluster.monitor.AutoCompactor;
 import io.coxswain.server.cluster.monitor.ClusterMonitor;
 import io.coxswain.server.cluster.monitor.CorruptionChecker;
@@ -39,6 +41,7 @@ import io.coxswain.server.cluster.tuning.QueueMeter;
 import io.coxswain.server.cluster.tuning.Tuner;
 import io.coxswain.server.cluster.tuning.WriteRateMeter;
 import io.coxswain.server.limits.fairness.WriteScheduler;
+import io.coxswain.server.limits.memory.Ledger;
 import io.coxswain.server.limits.memory.Share;
 import io.coxswain.server.limits.pacing.Pacer;
 import io.coxswain.server.statemachine.contract.Hashes;
@@ -51,6 +54,7 @@ import io.coxswain.server.storage.wal.WriteAheadLog;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Creates a member's lanes with their mailboxes and dependencies. [MemberCore] starts them.
 final class LaneFactory {
@@ -193,7 +197,7 @@ final class LaneFactory {
         listener);
   }
 
-  HealthMonitor healthMonitor() {
+  HealthMonitor healthMonitor(Supplier<DiskReport> disk) {
     return new HealthMonitor(
         lanes.health(),
         new HealthMonitor.Context(
@@ -204,7 +208,8 @@ final class LaneFactory {
             outside.peers().healthLinks(),
             outside.peers().deadlines(),
             outside.meters().pauses(),
-            outside.clients()),
+            outside.clients(),
+            disk),
         recovered.raft().status(),
         environment.clock());
   }
@@ -241,9 +246,12 @@ final class LaneFactory {
   }
 
   ReadyHandler readyHandler(
-      LeadershipNotifier notifier, LeaderFeed leaders, UnappliedRevocations revocations) {
+      LeadershipNotifier notifier,
+      LeaderFeed leaders,
+      UnappliedRevocations revocations,
+      AppendGate gate) {
     return new ReadyHandler(
-        lanes.log(),
+        new ReadyHandler.Wal(lanes.log(), gate),
         new ApplierDispatcher(lanes.applier(), () -> state.appliedMetadata().index()),
         outside.peers(),
         notifier,
@@ -263,7 +271,7 @@ final class LaneFactory {
         recovered.ids());
   }
 
-  MembershipProposer membershipProposer() {
+  MembershipProposer membershipProposer(HealthMonitor health) {
     PeerLinks peers = outside.peers();
     return new MembershipProposer(
         recovered.memberId(),
@@ -275,6 +283,7 @@ final class LaneFactory {
             () -> state.appliedMetadata().members(),
             views::view,
             peers::stablyConnectedPeers,
+            () -> health.cluster().fullMembers(),
             config.limits().strictReconfigCheck(),
             peers.calls()));
   }
@@ -290,7 +299,7 @@ final class LaneFactory {
         environment.randomness());
   }
 
-  ClusterMonitor clusterMonitor(FeatureLevels levels, Tuner tuner) {
+  ClusterMonitor clusterMonitor(FeatureLevels levels, Tuner tuner, DiskSpaceMonitor space) {
     TimingFlags timingFlags =
         new TimingFlags(
             MemberCore.configuredTiming(config.timing()),
@@ -314,11 +323,13 @@ final class LaneFactory {
             state,
             levels,
             views::view,
+            space::isFull,
             outside.endStreamsThatRequireLeader()),
         environment.clock());
   }
 
-  DiskSpaceMonitor diskSpaceMonitor() {
+  DiskSpaceMonitor diskSpaceMonitor(Supplier<HealthMonitor> health) {
+    Ledger memory = environment.memory();
     return new DiskSpaceMonitor(
         lanes.space(),
         environment.disk(),
@@ -327,7 +338,11 @@ final class LaneFactory {
             requests,
             state::alarms,
             new StateFiles(state, lanes.flusher()),
-            () -> environment.memory().isFull(Share.KEY_INDEX)),
+            () -> (double) memory.used(Share.KEY_INDEX) / memory.bytesMax(Share.KEY_INDEX),
+            () -> state.appliedMetadata().index(),
+            () -> health.get().cluster(),
+            () -> health.get().broadcastReport(),
+            outside.peers().deadlines()::progressTimeout),
         new DiskSpaceMonitor.Rules(
             recovered.limits(),
             DiskSpaceMonitor.Margin::of,

@@ -132,9 +132,10 @@ public final class MemberCore {
         new UnappliedRevocations(recoveredIndex, () -> recovered.state().appliedMetadata().index());
     Lessor lessor = factory.lessor(pacer, revocations);
     LeaderCalls leaderCalls = factory.leaderCalls(leaders);
-    DiskSpaceMonitor space = factory.diskSpaceMonitor();
+    SetOnce<HealthMonitor> healthOnceMade = new SetOnce<>("the health monitor");
+    DiskSpaceMonitor space = factory.diskSpaceMonitor(healthOnceMade::get);
     FeatureLevels levels = factory.featureLevels();
-    HealthMonitor health = factory.healthMonitor();
+    HealthMonitor health = healthOnceMade.set(factory.healthMonitor(space::report));
     Tuner tuner = factory.tuner(space, scheduler, health);
     Running running =
         new Running(
@@ -144,8 +145,9 @@ public final class MemberCore {
             recovered.state(),
             recovered.pending(),
             lanes.consensus(),
-            factory.consensusLoop(factory.readyHandler(notifier, leaders, revocations)),
-            factory.clusterMonitor(levels, tuner),
+            factory.consensusLoop(
+                factory.readyHandler(notifier, leaders, revocations, space.gate())),
+            factory.clusterMonitor(levels, tuner, space),
             levels,
             space,
             factory.corruptionChecker(hashes),
@@ -154,7 +156,7 @@ public final class MemberCore {
             factory.watchLane(pacer),
             factory.requestProposer(),
             new LeadershipRequests(lanes.consensus()),
-            factory.membershipProposer(),
+            factory.membershipProposer(health),
             factory.leaseForwarding(lessor, leaderCalls),
             lessor,
             leaders,

@@ -116,8 +116,8 @@ record NodeFacts(
   }
 
   @Override
-  public boolean isDiskSpaceLow() {
-    return space.isSpaceLow();
+  public boolean quorumLacksDiskSpace() {
+    return space.quorumLacksSpace();
   }
 
   @Override

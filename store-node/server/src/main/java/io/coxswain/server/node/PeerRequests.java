@@ -16,6 +16,7 @@ import io.coxswain.server.cluster.bootstrap.RevertGuard;
 import io.coxswain.server.cluster.consensus.ConsensusEvent;
 import io.coxswain.server.cluster.forward.ForwardCodec;
 import io.coxswain.server.cluster.forward.ForwardHandler;
+import io.coxswain.server.cluster.monitor.DiskSpaceMonitor;
 import io.coxswain.server.cluster.peer.PeerHandler;
 import io.coxswain.server.cluster.state.IncomingSnapshots;
 import java.io.IOException;
@@ -33,6 +34,7 @@ public final class PeerRequests implements PeerHandler {
   private final Runnable onRemoved;
   private volatile @Nullable ForwardHandler forwarded;
   private volatile @Nullable Mailbox<ConsensusEvent> consensus;
+  private volatile @Nullable DiskSpaceMonitor space;
   private volatile Supplier<FeatureLevel> level = () -> FeatureLevel.LOWEST;
   private volatile BooleanSupplier damaged = () -> false;
 
@@ -78,6 +80,7 @@ public final class PeerRequests implements PeerHandler {
         core.state()::appliedMetadata,
         () -> core.levels().localFeatureSupport().getDataFormat());
     revertGuard.startChecking(core.logAtStart(), () -> core.state().appliedMetadata().index());
+    space = core.space();
     consensus = core.consensusMailbox();
   }
 
@@ -138,6 +141,15 @@ public final class PeerRequests implements PeerHandler {
   @Override
   public CompletableFuture<RecallReply> onMemberRecordQuery(RecallRequest request) {
     return bootstrap.handleMemberRecordQuery(request);
+  }
+
+  @Override
+  public void requireSpaceForSnapshot(long bytes, long retainedBytes) throws IOException {
+    DiskSpaceMonitor monitor = space;
+    if (monitor == null) {
+      throw new IOException("this member has not joined the cluster yet");
+    }
+    monitor.requireSpaceForSnapshot(bytes, retainedBytes);
   }
 
   @Override

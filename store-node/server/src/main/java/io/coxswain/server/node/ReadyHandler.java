@@ -11,6 +11,7 @@ import io.coxswain.server.cluster.bootstrap.RevertMarker;
 import io.coxswain.server.cluster.consensus.ConsensusLoop;
 import io.coxswain.server.cluster.consensus.ConsensusView;
 import io.coxswain.server.cluster.consensus.UnappliedRevocations;
+import io.coxswain.server.cluster.monitor.AppendGate;
 import io.coxswain.server.cluster.monitor.LeadershipNotifier;
 import io.coxswain.server.cluster.state.ApplierDispatcher;
 import io.coxswain.server.cluster.state.ApplierEvent;
@@ -27,24 +28,29 @@ import io.coxswain.server.storage.wal.LogCommand;
 /// ordering.
 final class ReadyHandler implements ConsensusLoop.Outlets {
   private final Mailbox<LogCommand> log;
+  private final AppendGate gate;
   private final ApplierDispatcher applier;
   private final PeerLinks peers;
   private final LeadershipNotifier notifier;
   private final RevertMarker reverted;
   private final ConsensusObservers observers;
 
+  /// The WAL writer, and the limit on the entries that it is given.
+  record Wal(Mailbox<LogCommand> writer, AppendGate gate) {}
+
   /// Components that only observe consensus.
   record ConsensusObservers(
       Meters meters, LeaderFeed leaders, UnappliedRevocations revocations, Ledger memory) {}
 
   ReadyHandler(
-      Mailbox<LogCommand> log,
+      Wal wal,
       ApplierDispatcher applier,
       PeerLinks peers,
       LeadershipNotifier notifier,
       RevertMarker reverted,
       ConsensusObservers observers) {
-    this.log = log;
+    this.log = wal.writer();
+    this.gate = wal.gate();
     this.applier = applier;
     this.peers = peers;
     this.notifier = notifier;
@@ -68,6 +74,16 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
   @Override
   public boolean isDiskOverdue() {
     return observers.meters().disk().isOverdue();
+  }
+
+  @Override
+  public boolean admitEntries(long bytes) {
+    return gate.admit(bytes);
+  }
+
+  @Override
+  public boolean acceptsProposals(boolean leads) {
+    return gate.acceptsProposals(leads);
   }
 
   @Override

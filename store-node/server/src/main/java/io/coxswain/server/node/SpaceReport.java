@@ -24,6 +24,8 @@ record SpaceReport(DiskSpaceMonitor monitor, AppliedState state, Ledger memory)
             .setDiskBytes(monitor.diskBytes())
             .setDiskFreeBytes(monitor.freeBytes())
             .setDiskIsLow(monitor.isSpaceLow())
+            .setDiskNeededBytes(monitor.report().getNeededBytes())
+            .setDiskIsFull(monitor.isFull())
             .addAllAlarms(state.alarms())
             .setKeysBytes(memory.used(Share.KEY_INDEX))
             .setKeysBytesMax(memory.bytesMax(Share.KEY_INDEX));

@@ -20,7 +20,7 @@ final class StagingSpace implements ObservedFile.Observer {
   private StagingSpace(Disk disk, String subject) throws IOException {
     this.subject = subject;
     this.disk = disk;
-    // Reserve twice the margin at which the member raises NOSPACE. The extra margin covers data
+    // Reserve twice the margin at which the member is low on space. The extra margin covers data
     // that the member and the restore have not flushed yet.
     this.reservedBytes = 2 * DiskSpaceMonitor.Margin.of(disk.capacityBytes()).bytes();
   }

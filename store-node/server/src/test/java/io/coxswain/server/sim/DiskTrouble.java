@@ -16,6 +16,7 @@ public final class DiskTrouble {
   /// How much all files together can hold.
   private long roomBytes = 1L << 40;
 
+  private long capacityBytes = 1 << 20;
   private boolean struck;
   private boolean refusesNewFiles;
   private Runnable atEachCall = () -> {};
@@ -45,6 +46,15 @@ public final class DiskTrouble {
   /// So much is free now; it becomes more when files go.
   public void limitFreeBytes(long bytes) {
     roomBytes = usedBytes.getAsLong() + bytes;
+  }
+
+  /// Sets the size that the disk reports, from which a member derives its margin and its reserve.
+  public void reportCapacity(long bytes) {
+    capacityBytes = bytes;
+  }
+
+  long capacityBytes() {
+    return capacityBytes;
   }
 
   /// As a file system that has no room for another inode.
@@ -90,6 +100,7 @@ public final class DiskTrouble {
 
   void beforeCreate() throws IOException {
     if (refusesNewFiles) {
+      struck = true;
       throw new Disk.NoSpace("No space left on device", null);
     }
   }

@@ -75,9 +75,15 @@ public final class ModelStateStore implements StateStore {
     ModelBatch writes = (ModelBatch) batch;
     families = families.ownedBy(openViews == 0);
     writes.take().forEach(write -> write.accept(families));
-    if (random.below(BATCHES_PER_OWN_FLUSH) == 0) {
+    if (random.below(BATCHES_PER_OWN_FLUSH) == 0 && mayFillMemtable()) {
       flush();
     }
+  }
+
+  /// On the small default disk, any batch may fill a memtable. On a larger one, a state that is tiny
+  /// beside the disk does not.
+  private boolean mayFillMemtable() throws IOException {
+    return disk.capacityBytes() <= 1 << 20 || families.bytes() > disk.capacityBytes() / 64;
   }
 
   @Override

@@ -16,9 +16,6 @@ import java.util.OptionalInt;
 ///
 /// Faults are asked for by the test: [#trouble()], [#flipBits(String, int, int)].
 public final class SimulatedDisk implements Disk {
-  /// What a program takes for the size of the disk; how much really fits is up to [#trouble()].
-  private static final long CAPACITY_BYTES = 1 << 20;
-
   /// How often a read gives less than is there.
   private static final double SHORT_READ_CHANCE = 0.1;
 
@@ -170,7 +167,7 @@ public final class SimulatedDisk implements Disk {
 
   @Override
   public long capacityBytes() {
-    return CAPACITY_BYTES;
+    return trouble.capacityBytes();
   }
 
   private void change(String what) {

@@ -82,8 +82,7 @@ final class SpaceCheck {
   }
 
   private void checkCluster(List<String> shortages) {
-    if (space.getDiskIsLow()
-        || space.getAlarmsList().stream().anyMatch(each -> each.getAlarm() == AlarmType.NOSPACE)) {
+    if (space.getAlarmsList().stream().anyMatch(each -> each.getAlarm() == AlarmType.NOSPACE)) {
       shortages.add(
           "The cluster rejects writes with NOSPACE. Free space and disarm the alarm first.");
     }

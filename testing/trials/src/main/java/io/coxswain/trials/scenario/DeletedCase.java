@@ -4,7 +4,7 @@ import io.coxswain.trials.Report;
 import io.coxswain.trials.workload.PlainClient;
 import java.nio.file.Path;
 
-/// What the store writes fills the disk of one member of three. Whoever deletes and compacts it can write again: the room comes back, and the
+/// What the store writes fills the equal disks of three members. Whoever deletes and compacts it can write again: the room comes back, and the
 /// alarm goes by itself.
 final class DeletedCase implements Disks.Case {
   private static final int SMALL_MEGABYTES = 256;
@@ -15,7 +15,7 @@ final class DeletedCase implements Disks.Case {
     FullDiskCase.withOneSmallDisk(
         home,
         SMALL_MEGABYTES,
-        2 * SMALL_MEGABYTES,
+        SMALL_MEGABYTES,
         (members, _) -> {
           PlainClient client = new PlainClient(members.cluster().member("m1"));
           FullDiskCase.fillByWriting(client, SMALL_MEGABYTES, VALUE_BYTES);

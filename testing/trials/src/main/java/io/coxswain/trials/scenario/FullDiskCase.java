@@ -14,14 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The disk of one member of three fills up: first by what the store writes, then by what somebody else does,
-/// to the last block. Writes are refused with NOSPACE by all, reads go on everywhere, the lead can move, the
-/// member starts again on the full disk, and takes writes by itself when the disk has grown.
+/// The disk of one member of three fills up: first by what the store writes, then by another program, to the last block. The member stops
+/// appending, restarts on the full disk, and the others keep accepting writes. While a second member is down, writes are rejected with
+/// NOSPACE and reads work. The member catches up by itself when its disk has grown.
 final class FullDiskCase implements Disks.Case {
   private static final int SMALL_MEGABYTES = 48;
-  private static final int LARGE_MEGABYTES = 256;
+  private static final int LARGE_MEGABYTES = 512;
   private static final int VALUE_BYTES = 100_000;
-  private static final int ENTRIES_ON_THE_RESERVE = 50;
   private static final String NO_SPACE = "etcdserver: mvcc: database space exceeded";
 
   @Override
@@ -63,12 +62,16 @@ final class FullDiskCase implements Disks.Case {
   private static void tell(Members members, SmallDisk small, Report report) throws Exception {
     MemberProcess full = members.cluster().member("m0");
     MemberProcess other = members.cluster().member("m1");
+    MemberProcess failing = members.cluster().member("m2");
     PlainClient client = new PlainClient(other);
-    fillByWriting(client, SMALL_MEGABYTES, VALUE_BYTES);
-    report.say("%d writes until NOSPACE".formatted(client.acknowledged()));
-    requireRefusals(members, full);
-    moveTheLead(members);
-    requireRefusals(members, full);
+    moveLeadership(members, full);
+    for (int i = 0; i < SMALL_MEGABYTES * 1_000_000 / VALUE_BYTES; i++) {
+      client.put(VALUE_BYTES);
+    }
+    long fullId = full.status().getHeader().getMemberId();
+    client.await("to follow another leader", () -> other.status().getLeader() != fullId);
+    members.requireAlive();
+    report.say("%d writes beside a full disk".formatted(client.acknowledged()));
 
     small.fill();
     full.kill();
@@ -76,19 +79,21 @@ final class FullDiskCase implements Disks.Case {
     PlainClient toFull = new PlainClient(full);
     toFull.await("to answer on a full disk", () -> full.status().getLeader() != 0);
     small.fill(); // a start removes what a killed member had begun to write
-    for (int i = 0; i < ENTRIES_ON_THE_RESERVE; i++) {
-      client.deleteNothing();
-    }
+    client.put(VALUE_BYTES);
     members.requireAlive();
-    requireRefusals(members, full);
-    client.requireAll();
     report.say("no block was free, and the member lives");
 
-    small.resize(2 * LARGE_MEGABYTES);
-    client.await("to see the alarm go", () -> client.alarms().isEmpty());
-    client.put(VALUE_BYTES);
+    moveLeadership(members, other);
+    failing.kill();
+    client.await("to reject writes", () -> NO_SPACE.equals(client.refusalOfPut().getDescription()));
     client.requireAll();
+    failing.startUnlessRunning();
+    client.awaitService();
+    report.say("writes were rejected only while a second member was down");
+
+    small.resize(LARGE_MEGABYTES);
     report.say("equal at revision %d".formatted(members.cluster().settle()));
+    members.requireAlive();
   }
 
   /// Puts values until one is refused for want of space.
@@ -106,28 +111,14 @@ final class FullDiskCase implements Disks.Case {
     throw new TrialFailed("more was written than the disk of a member can hold");
   }
 
-  private static void requireRefusals(Members members, MemberProcess full) throws Exception {
-    long culprit = full.status().getHeader().getMemberId();
-    for (MemberProcess member : members.all()) {
-      PlainClient client = new PlainClient(member);
-      client.await(
-          "to know of the alarm",
-          () -> client.alarms().stream().anyMatch(alarm -> alarm.getMemberID() == culprit));
-      requireNoSpace(client.refusalOfPut());
-      client.requireAll();
-    }
-  }
-
   private static void requireNoSpace(Status status) {
     if (!NO_SPACE.equals(status.getDescription())) {
       throw new TrialFailed("a write to a full store was answered with " + status);
     }
   }
 
-  private static void moveTheLead(Members members) throws Exception {
+  private static void moveLeadership(Members members, MemberProcess next) throws Exception {
     MemberProcess leader = members.cluster().leader().orElseThrow();
-    MemberProcess next =
-        members.all().stream().filter(member -> member != leader).findFirst().orElseThrow();
     long id = next.status().getHeader().getMemberId();
     var _ = leader.maintenance().moveLeader(MoveLeaderRequest.newBuilder().setTargetID(id).build());
     new PlainClient(next).await("to lead", () -> next.status().getLeader() == id);

@@ -29,7 +29,8 @@ package io.coxswain.server.base.disk;
 ///   reverted                marks that this directory lost entries that peers know it had
 ///   verified                names the received snapshot whose data has matched that of all members
 ///   recovered               marks that a quorum recovery ran on this member
-///   space, disk-was-full    quota and compaction set at run time; cause of the NOSPACE alarm
+///   space                   quota and compaction set at run time
+///   disk-was-full*          mark the NOSPACE alarms that clear themselves
 /// ```
 public final class DataLayout {
   public static final String RESTORING = "restoring";

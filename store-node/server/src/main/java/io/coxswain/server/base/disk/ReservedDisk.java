@@ -48,7 +48,7 @@ public final class ReservedDisk extends ForwardingDisk {
   }
 
   /// Returns the current size of the reserve file.
-  synchronized long reservedBytes() throws IOException {
+  public synchronized long reservedBytes() throws IOException {
     if (!disk.exists(DataLayout.RESERVE)) {
       return 0;
     }

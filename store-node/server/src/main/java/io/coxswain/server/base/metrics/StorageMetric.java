@@ -97,7 +97,7 @@ public enum StorageMetric implements MetricFamily {
   LEASE_TTL(
       TTL_SECONDS, "etcd_debugging_lease_ttl_total", "TTLs of the leases granted, in seconds."),
   DISK_FREE(GAUGE, "coxswain_disk_free_bytes", "Free disk space at the last check, in bytes."),
-  DISK_LOW(GAUGE, "coxswain_disk_low", "1 while low disk space blocks writes, otherwise 0."),
+  DISK_LOW(GAUGE, "coxswain_disk_low", "1 while the member is short of disk space, otherwise 0."),
   STATE_ON_DISK(
       GAUGE, "coxswain_state_disk_bytes", "Approximate size of the state store on disk, in bytes.");
 

@@ -1,5 +1,6 @@
 package io.coxswain.server.cluster.consensus;
 
+import io.coxswain.server.base.fault.RequestFailed;
 import io.coxswain.api.error.WireError;
 import io.coxswain.raft.Input;
 import io.coxswain.raft.Payload;
@@ -28,11 +29,16 @@ final class ClientRequests {
   private final Consumer<Input> core;
   private final Consumer<ApplierEvent> applier;
   private final BooleanSupplier diskOverdue;
+  private final BooleanSupplier diskFull;
   private final PendingCalls pending;
   private final ProposalQueue proposals;
   private final InFlightProposals inFlight;
   private final ReadIndexBatches reads;
   private final CommitWaiters commits = new CommitWaiters();
+
+  /// The reads that were given to the applier on a full disk. They time out, because the applier may
+  /// not advance for days, and they would fill the memory.
+  private final ArrayDeque<ConsensusEvent.Read> readsOnFullDisk = new ArrayDeque<>();
 
   /// One callback for each submitted batch, in the order in which the core returns its results.
   private final ArrayDeque<Consumer<ProposalResult>> resultHandlers = new ArrayDeque<>();
@@ -40,16 +46,19 @@ final class ClientRequests {
   /// @param core steps the Raft core with an input
   /// @param applier receives reads that wait for their read index to be applied
   /// @param diskOverdue whether an fsync of the WAL is overdue
+  /// @param diskFull whether the disk has no space for this member to apply new writes
   /// @param reads must be used only by this lane
   ClientRequests(
       Consumer<Input> core,
       Consumer<ApplierEvent> applier,
       BooleanSupplier diskOverdue,
+      BooleanSupplier diskFull,
       PendingCalls pending,
       ReadIndexBatches reads) {
     this.core = core;
     this.applier = applier;
     this.diskOverdue = diskOverdue;
+    this.diskFull = diskFull;
     this.pending = pending;
     this.proposals =
         new ProposalQueue(
@@ -80,10 +89,10 @@ final class ClientRequests {
   /// Submits all queued writes and reads. Call it only while a leader is known. Without a leader,
   /// requests stay queued until one is elected or they time out, as in etcd.
   ///
-  /// Writes also stay queued while an fsync is overdue. The others would commit them, but this
+  /// Writes also stay queued while an fsync is overdue or the disk is full. The others would commit them, but this
   /// member could not respond, and a client that retries after a timeout would write twice.
   void submitQueued(long nowNanos) {
-    if (proposals.size() > 0 && !diskOverdue.getAsBoolean()) {
+    if (proposals.size() > 0 && !diskOverdue.getAsBoolean() && !diskFull.getAsBoolean()) {
       submitWrites();
     }
     OptionalLong round = reads.startRound(nowNanos);
@@ -166,6 +175,9 @@ final class ClientRequests {
     for (ConsensusEvent.Read read : reads.completeRound(state.requestId())) {
       if (read.awaitsApply()) {
         readers.add(read.reader());
+        if (diskFull.getAsBoolean()) {
+          readsOnFullDisk.add(read);
+        }
       } else {
         read.reader().complete(null);
       }
@@ -226,6 +238,9 @@ final class ClientRequests {
     pending.changes().expire(cutoffNanos, view::timeoutError);
     inFlight.removeCompleted();
     commits.expire(cutoffNanos);
+    while (!readsOnFullDisk.isEmpty() && readsOnFullDisk.getFirst().startNanos() - cutoffNanos <= 0) {
+      readsOnFullDisk.removeFirst().reader().completeExceptionally(new RequestFailed(WireError.TIMEOUT));
+    }
     reads.fail(read -> read.startNanos() - cutoffNanos <= 0, WireError.TIMEOUT);
   }
 

@@ -1,5 +1,6 @@
 package io.coxswain.server.cluster.consensus;
 
+import io.coxswain.raft.Entry;
 import io.coxswain.raft.Input;
 import io.coxswain.raft.Message;
 import io.coxswain.raft.RaftNode;
@@ -41,6 +42,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
   private long sweepAtNanos;
   private long steppedAtNanos;
   private boolean leaderChanged;
+  private boolean appendsAllowed = true;
 
   /// Receives the output of the Raft core.
   public interface Outlets {
@@ -50,6 +52,12 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
 
     /// Whether an fsync of the WAL is overdue. Its end causes a [ConsensusEvent.Persisted].
     boolean isDiskOverdue();
+
+    /// Whether the disk has space for a leader's entries of this size, which then count as written.
+    boolean admitEntries(long bytes);
+
+    /// Whether the disk has space for this member to process proposals in its role.
+    boolean acceptsProposals(boolean leads);
 
     /// Queues a read of entries that are only on disk. The WAL writer responds with
     /// [Input.EntriesRead].
@@ -114,6 +122,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
             this::step,
             outlets::apply,
             outlets::isDiskOverdue,
+            () -> !outlets.acceptsProposals(views.isLeader()),
             pending,
             new ReadIndexBatches(ids::next));
     this.deferred = new DeferredMessages(outlets::send);
@@ -252,6 +261,15 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
   }
 
   private void handleInput(Input input) {
+    if (input instanceof Input.Receive(Message.Append append)
+        && outlets.admitEntries(Entry.sizeBytesOf(append.entries())) != appendsAllowed) {
+      appendsAllowed = !appendsAllowed;
+      step(new Input.AllowAppends(appendsAllowed));
+    }
+    if (input instanceof Input.Receive(Message.ProposeForward _)
+        && !outlets.acceptsProposals(true)) {
+      return; // The follower proposes it again after a leader change.
+    }
     boolean isHeartbeatReply =
         isLeader() && input instanceof Input.Receive(Message.HeartbeatReply _);
     long gapBefore = isHeartbeatReply ? raft.quorumContactGapNanos() : 0;

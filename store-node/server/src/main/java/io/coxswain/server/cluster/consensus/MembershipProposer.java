@@ -34,12 +34,14 @@ public final class MembershipProposer implements Membership {
   /// @param view the published Raft state
   /// @param longConnected the members that have been connected continuously for
   ///     [ReconfigCheck#HEALTHY_SECONDS]
+  /// @param full the members whose disks are full
   /// @param strict `--strict-reconfig-check`
   /// @param toLeader forwards a change to the leader
   public record World(
       Supplier<MemberList> members,
       Supplier<ConsensusView> view,
       Supplier<Set<Long>> longConnected,
+      Supplier<Set<Long>> full,
       boolean strict,
       ToLeader toLeader) {}
 
@@ -143,6 +145,7 @@ public final class MembershipProposer implements Membership {
                             status,
                             world.members().get(),
                             world.longConnected().get(),
+                            world.full().get(),
                             world.strict())
                         .check(change, expectedIndex, proposer),
                 callback));

@@ -27,6 +27,9 @@ final class HealthLeaderTransfers {
   /// election timeouts long, because each failed transfer blocks writes for one election timeout.
   private static final int RETRY_CHECKS = 20 * HealthMonitor.CHECKS_PER_DEADLINE;
 
+  /// Replaces [#RETRY_CHECKS] on a full disk, on which the leader soon accepts no writes at all.
+  private static final int FULL_DISK_RETRY_CHECKS = 2 * HealthMonitor.CHECKS_PER_DEADLINE;
+
   private final Mailbox<ConsensusEvent> consensus;
   private boolean moveWantedInLastCheck;
   private int checksUntilRetry;
@@ -42,6 +45,9 @@ final class HealthLeaderTransfers {
       RaftStatus status, Connectivity cluster, Sickness sickness, List<Member> members) {
     boolean leads = status.role() == RoleKind.LEADER;
     checksUntilRetry = leads ? Math.max(0, checksUntilRetry - 1) : 0;
+    if (sickness == Sickness.DISK_FULL) {
+      checksUntilRetry = Math.min(checksUntilRetry, FULL_DISK_RETRY_CHECKS);
+    }
     Optional<LeadershipRule.Move> move =
         leads
             ? LeadershipRule.chooseTransfer(cluster, sickness, successorCandidates(status, members))
@@ -76,7 +82,7 @@ final class HealthLeaderTransfers {
   private static String describe(LeadershipRule.Reason reason) {
     return switch (reason) {
       case NO_QUORUM -> "the entries of this member reach no quorum";
-      case SICK -> "this member is starved, or does not persist or apply committed entries";
+      case SICK -> "this member is starved or full, or does not persist or apply committed entries";
       case BETTER_CONNECTED -> "that voter reaches more voters than this member";
     };
   }

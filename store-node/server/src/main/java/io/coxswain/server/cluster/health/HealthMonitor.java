@@ -1,8 +1,11 @@
 package io.coxswain.server.cluster.health;
 
+import io.coxswain.api.telemetry.DiskReport;
 import io.coxswain.api.telemetry.Finding;
 import io.coxswain.api.telemetry.Health;
 import io.coxswain.api.telemetry.Health.Sickness;
+import io.coxswain.api.telemetry.HealthReport;
+import io.coxswain.diagnosis.health.Connectivity;
 import io.coxswain.diagnosis.health.HealthRule;
 import io.coxswain.diagnosis.health.Observation;
 import io.coxswain.raft.RaftStatus;
@@ -15,6 +18,9 @@ import io.coxswain.server.cluster.timing.Deadlines;
 import io.coxswain.server.cluster.timing.PauseMonitor;
 import io.coxswain.server.statemachine.contract.Membership.Member;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -44,6 +50,8 @@ public final class HealthMonitor implements Lane<RaftStatus> {
   private final HealthHistory history;
   private final HealthLeaderTransfers moves;
   private volatile Health health = Health.getDefaultInstance();
+  private volatile Connectivity cluster;
+  private volatile HealthReport report = HealthReport.getDefaultInstance();
   private RaftStatus status;
   private boolean awaitsStatus;
   private long dueNanos;
@@ -63,7 +71,8 @@ public final class HealthMonitor implements Lane<RaftStatus> {
       HealthLinks network,
       Deadlines deadlines,
       PauseMonitor pauses,
-      Supplier<ClientConnections> clients) {}
+      Supplier<ClientConnections> clients,
+      Supplier<DiskReport> disk) {}
 
   /// @param status the Raft status at startup
   public HealthMonitor(
@@ -71,6 +80,7 @@ public final class HealthMonitor implements Lane<RaftStatus> {
     this.mailbox = mailbox;
     this.member = member;
     this.status = status;
+    this.cluster = new Connectivity(status.id(), status.conf().voters(), Map.of(), Set.of());
     this.clock = clock;
     this.starvation =
         new StarvationMeter(
@@ -89,6 +99,20 @@ public final class HealthMonitor implements Lane<RaftStatus> {
   /// The result of the last check. Thread-safe.
   public Health health() {
     return health;
+  }
+
+  /// The links and reports of the last check, with the reports that have arrived since. Thread-safe.
+  public Connectivity cluster() {
+    Connectivity checked = cluster;
+    Map<Long, HealthReport> reports = new TreeMap<>(checked.reports());
+    reports.putAll(member.network().peekReports());
+    return new Connectivity(checked.self(), checked.voters(), reports, checked.refusing());
+  }
+
+  /// Sends the last check's report with the current disk state. Call it when that state changes,
+  /// because heavy writes can fill a disk's margin before the next check. Thread-safe.
+  public void broadcastReport() {
+    member.network().broadcast(report.toBuilder().setDisk(member.disk().get()).build());
   }
 
   private long intervalNanos() {
@@ -149,14 +173,14 @@ public final class HealthMonitor implements Lane<RaftStatus> {
         starvation.areLoopsStuck());
     Health after = history.updateAndAnnotate(verdict, observation, nowMillis);
     health = after;
-    member
-        .network()
-        .broadcast(
-            observation.cluster().reportOf(status.id()).toBuilder()
-                .setSickness(after.getSickness())
-                .setRecovering(after.getRecovering())
-                .addAllClientHosts(eviction.hostsToReport())
-                .build());
+    cluster = observation.cluster();
+    report =
+        observation.cluster().reportOf(status.id()).toBuilder()
+            .setSickness(after.getSickness())
+            .setRecovering(after.getRecovering())
+            .addAllClientHosts(eviction.hostsToReport())
+            .build();
+    broadcastReport();
     if (!awaitsStatus) {
       moves.moveLeadershipIfNeeded(
           status, observation.cluster(), after.getSickness(), member.members().get());

@@ -1,5 +1,6 @@
 package io.coxswain.server.cluster.health;
 
+import io.coxswain.api.telemetry.DiskReport;
 import io.coxswain.api.telemetry.Health;
 import io.coxswain.api.telemetry.HealthReport;
 import io.coxswain.diagnosis.health.Connectivity;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /// Measures this member's peer links and lag once per health check. Confined to the lane of
 /// [HealthMonitor].
@@ -26,6 +28,7 @@ final class HealthObserver {
   private final Deadlines deadlines;
   private final LongSupplier appliedIndex;
   private final LongSupplier compactedRevision;
+  private final Supplier<DiskReport> diskSpace;
   private final StarvationMeter starvation;
   private final Clock clock;
   private final Map<Long, LinkTracker> links = new TreeMap<>();
@@ -39,6 +42,7 @@ final class HealthObserver {
     this.deadlines = member.deadlines();
     this.appliedIndex = member.appliedIndex();
     this.compactedRevision = member.compactedRevision();
+    this.diskSpace = member.disk();
     this.starvation = starvation;
     this.clock = clock;
   }
@@ -60,6 +64,7 @@ final class HealthObserver {
             .setRecovering(before.getRecovering())
             .setCompactedRevision(compactedRevision.getAsLong())
             .setPausedPercent(starvation.pausedPercent())
+            .setDisk(diskSpace.get())
             .setCommitStalled(
                 commit.update(proposed, status.commit(), nowMillis).stallMillis() >= 2 * deadline);
 

@@ -1,5 +1,6 @@
 package io.coxswain.server.cluster.monitor;
 
+import java.util.function.BooleanSupplier;
 import com.google.protobuf.MessageLite;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.etcd.AlarmRequest;
@@ -88,6 +89,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
 
   /// The monitor's dependencies.
   ///
+  /// @param diskFull whether this member has stopped appending entries for lack of space
   /// @param endStreamsThatRequireLeader see `ClientApi`
   public record Context(
       long id,
@@ -97,6 +99,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
       AppliedState state,
       FeatureLevels levels,
       Supplier<ConsensusView> view,
+      BooleanSupplier diskFull,
       Runnable endStreamsThatRequireLeader) {}
 
   public ClusterMonitor(
@@ -117,8 +120,8 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   }
 
   /// Completes when this member has applied everything that was committed when it started. If it
-  /// reaches no quorum within the request timeout, its local commit index is enough, so that
-  /// administrators can inspect its status and data during the outage.
+  /// reaches no quorum within the request timeout, or its disk is full, its local commit index is
+  /// enough, so that administrators can inspect its status and data during the outage.
   public CompletableFuture<Void> whenCaughtUp() {
     return caughtUp;
   }
@@ -147,7 +150,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
       case Event.Read(boolean confirmed) -> {
         catchingUp = false;
         readConfirmed |= confirmed;
-        if (confirmed || member.state().appliedMetadata().index() >= member.view().get().commit()) {
+        if (confirmed || hasAppliedLocalCommits()) {
           caughtUp.complete(null);
         }
       }
@@ -170,6 +173,9 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
     } else if (published.isDone() && publishesInFlight == 0) {
       publishSite();
     }
+    if (!caughtUp.isDone() && member.diskFull().getAsBoolean() && hasAppliedLocalCommits()) {
+      caughtUp.complete(null);
+    }
     if (!caughtUp.isDone() && !catchingUp) {
       catchUp();
     }
@@ -177,6 +183,10 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
     member.timingFlags().applyChange(appliedTiming(), member.view().get().term());
     countTenantHistory();
     endStreamsIfLeaderlessOrFenced();
+  }
+
+  private boolean hasAppliedLocalCommits() {
+    return member.state().appliedMetadata().index() >= member.view().get().commit();
   }
 
   private Timing appliedTiming() {

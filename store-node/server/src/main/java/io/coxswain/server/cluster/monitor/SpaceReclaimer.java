@@ -59,7 +59,10 @@ final class SpaceReclaimer {
   /// @param freeBytes the free disk space
   void reclaimIfNeeded(long freeBytes, Margin margin) throws IOException {
     long unflushed = files.unflushedBytes();
-    long room = Math.max(0, freeBytes - unflushed - margin.reserveBytes());
+    // A compaction must not stop the member, unless it is low and needs the space that one
+    // reclaims.
+    long kept = freeBytes < margin.bytes() + unflushed ? 0 : margin.stopBytes();
+    long room = Math.max(0, freeBytes - unflushed - Math.max(margin.reserveBytes(), kept));
     files.allowCompactions(room);
     boolean scarce = freeBytes < 2 * (margin.bytes() + unflushed);
     long now = clock.nanoTime();

@@ -17,6 +17,9 @@ public interface HealthLinks {
   /// Returns the traffic seen from each peer since the previous call, by member ID.
   Map<Long, PeerActivityRecorder.PeerActivity> drainPeerActivity();
 
+  /// Returns the reports that the next [#drainPeerActivity()] will return, by member ID.
+  Map<Long, HealthReport> peekReports();
+
   /// Sends a request to one member. Fails if there is no response in time.
   CompletableFuture<ForwardReply> forward(long to, ForwardRequest request, Duration timeout);
 }

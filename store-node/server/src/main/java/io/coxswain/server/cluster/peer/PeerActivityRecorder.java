@@ -39,6 +39,11 @@ public final class PeerActivityRecorder {
     report.set(newest);
   }
 
+  /// The report that has arrived since the last drain, if any.
+  public Optional<HealthReport> peekReport() {
+    return Optional.ofNullable(report.get());
+  }
+
   public void setAppliedIndex(long index) {
     appliedIndex = index;
   }

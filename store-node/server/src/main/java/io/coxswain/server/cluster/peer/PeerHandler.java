@@ -8,6 +8,7 @@ import io.coxswain.api.peer.RecallRequest;
 import io.coxswain.raft.Message;
 import io.coxswain.server.base.version.FeatureLevel;
 import io.coxswain.server.base.world.Network.Purpose;
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
 /// Handles all incoming peer traffic. It is called concurrently on the transport's event loops and
@@ -35,6 +36,10 @@ public interface PeerHandler {
 
   /// Returns what this member has recorded about another member.
   CompletableFuture<RecallReply> onMemberRecordQuery(RecallRequest request);
+
+  /// Fails if a snapshot does not fit on the disk. It may block. See
+  /// [io.coxswain.server.cluster.peer.transfer.ArrivingSnapshot.SpaceCheck].
+  void requireSpaceForSnapshot(long bytes, long retainedBytes) throws IOException;
 
   /// Takes ownership of `directory`, which holds a complete, durable snapshot. The reply is sent
   /// when the future completes. It succeeds once the snapshot is offered to consensus, and fails

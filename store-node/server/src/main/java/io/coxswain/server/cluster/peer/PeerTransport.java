@@ -361,6 +361,14 @@ public final class PeerTransport implements MemberNetwork {
   }
 
   @Override
+  public Map<Long, HealthReport> peekReports() {
+    Map<Long, HealthReport> reports = new HashMap<>();
+    peers.forEach((id, peer) ->
+        peer.meter.activityRecorder().peekReport().ifPresent(report -> reports.put(id, report)));
+    return reports;
+  }
+
+  @Override
   public void setStartingOrCatchingUp(boolean settling) {
     peers.values().forEach(peer -> peer.meter.setStartingOrCatchingUp(settling));
   }

@@ -163,7 +163,9 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
     cancelCurrentTransfer();
     current = session;
     session.recordStart(chunk.getHead().getRoute().getFromId());
-    session.arriving = new ArrivingSnapshot(disk, this::timedSync, staging, chunk.getHead());
+    session.arriving =
+        new ArrivingSnapshot(
+            disk, this::timedSync, handler::requireSpaceForSnapshot, staging, chunk.getHead());
     session.reply.request(1);
   }
 

@@ -159,9 +159,13 @@ public final class Applier implements Lane<ApplierEvent> {
     }
   }
 
+  private static boolean hasTimedOut(ApplierEvent.Serve serve) {
+    return serve.readers().stream().allMatch(CompletableFuture::isDone);
+  }
+
   private void serveReads() {
     long applied = state.appliedMetadata().index();
-    while (!reads.isEmpty() && reads.element().index() <= applied) {
+    while (!reads.isEmpty() && (reads.element().index() <= applied || hasTimedOut(reads.element()))) {
       reads.remove().readers().forEach(reader -> completeRead(reader));
     }
   }

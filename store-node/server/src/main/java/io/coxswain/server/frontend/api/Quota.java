@@ -71,15 +71,15 @@ final class Quota {
         : current.thenRunAsync(recheck, loops.current());
   }
 
-  /// Whether this member has no space for a write of this cost.
+  /// Whether there is no space for a write of this cost.
   boolean isExceededBy(long cost) {
-    return cost != NO_COST && (facts.isDiskSpaceLow() || !hasSpaceFor(cost));
+    return cost != NO_COST && (facts.quorumLacksDiskSpace() || !hasSpaceFor(cost));
   }
 
   /// Raises the NOSPACE alarm, and then fails with NOSPACE. Nothing is raised if the alarm is
-  /// already active. If disk space is low, raising the alarm is left to the disk space monitor.
+  /// already active. If a quorum lacks disk space, raising the alarm is left to the leader.
   CompletableFuture<Void> raiseAlarmAndReject() {
-    if (facts.isDiskSpaceLow() || isAlarmActive()) {
+    if (facts.quorumLacksDiskSpace() || isAlarmActive()) {
       return CompletableFuture.failedFuture(new RequestFailed(WireError.NO_SPACE));
     }
     AlarmRequest alarm =

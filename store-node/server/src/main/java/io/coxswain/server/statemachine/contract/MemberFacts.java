@@ -61,8 +61,8 @@ public interface MemberFacts {
 
   long quotaBytes();
 
-  /// Whether this member rejects writes because its disk is nearly full.
-  boolean isDiskSpaceLow();
+  /// Whether writes are rejected because the voters with enough disk space are no quorum.
+  boolean quorumLacksDiskSpace();
 
   /// The tenants that this member has applied. The instance stays the same until they change.
   Tenants tenants();

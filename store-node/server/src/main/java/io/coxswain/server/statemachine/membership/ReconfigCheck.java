@@ -17,7 +17,8 @@ import java.util.Set;
 /// has no side effects.
 ///
 /// As in etcd, a voter is healthy if it is the leader or has been connected to the leader for
-/// [#HEALTHY_SECONDS] without interruption. The strict checks are etcd's (`mayAddMember`,
+/// [#HEALTHY_SECONDS] without interruption. A member with a full disk is not healthy, and is not
+/// promoted. The strict checks are etcd's (`mayAddMember`,
 /// `mayRemoveMember` and `mayPromote` in `server/etcdserver/server.go`). In addition, a removal or
 /// promotion must leave a healthy quorum of the new configuration, and a removal must not leave only tie-breakers.
 public final class ReconfigCheck {
@@ -30,17 +31,24 @@ public final class ReconfigCheck {
   private final RaftStatus status;
   private final MemberList members;
   private final Set<Long> longConnected;
+  private final Set<Long> full;
   private final boolean strict;
 
   /// @param status the Raft status of this member, which should be the leader
   /// @param members the locally applied member list
   /// @param longConnected the members that have been connected for at least [#HEALTHY_SECONDS]
+  /// @param full the members whose disks are full
   /// @param strict `--strict-reconfig-check`
   public ReconfigCheck(
-      RaftStatus status, MemberList members, Set<Long> longConnected, boolean strict) {
+      RaftStatus status,
+      MemberList members,
+      Set<Long> longConnected,
+      Set<Long> full,
+      boolean strict) {
     this.status = status;
     this.members = members;
     this.longConnected = Set.copyOf(longConnected);
+    this.full = Set.copyOf(full);
     this.strict = strict;
   }
 
@@ -117,7 +125,9 @@ public final class ReconfigCheck {
       return new Verdict.Denied(WireError.MEMBER_NOT_LEARNER);
     }
     RaftStatus.PeerProgress progress = status.progress().get(id);
-    if (progress == null || progress.match() < LEARNER_READY_SHARE * status.lastIndex()) {
+    if (progress == null
+        || full.contains(id)
+        || progress.match() < LEARNER_READY_SHARE * status.lastIndex()) {
       return new Verdict.Denied(WireError.LEARNER_NOT_READY);
     }
     int voters = voters().size();
@@ -208,8 +218,8 @@ public final class ReconfigCheck {
 
   private boolean isHealthy(long id) {
     RaftStatus.PeerProgress progress = status.progress().get(id);
-    return id == status.id()
-        || (progress != null && progress.recentlyActive() && longConnected.contains(id));
+    boolean active = progress != null && progress.recentlyActive() && longConnected.contains(id);
+    return (id == status.id() || active) && !full.contains(id);
   }
 
   private boolean isPeerUrlTaken(List<String> peerUrls, long self) {

@@ -44,6 +44,7 @@ final class LoopUnderTest {
   boolean readers = true;
 
   boolean diskOverdue;
+  boolean diskFull;
 
   final ConsensusLoop loop;
   final RequestProposer desk;
@@ -103,6 +104,16 @@ final class LoopUnderTest {
     @Override
     public boolean isDiskOverdue() {
       return diskOverdue;
+    }
+
+    @Override
+    public boolean admitEntries(long bytes) {
+      return !diskFull;
+    }
+
+    @Override
+    public boolean acceptsProposals(boolean leads) {
+      return true;
     }
 
     @Override

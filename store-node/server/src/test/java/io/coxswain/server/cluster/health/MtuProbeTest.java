@@ -102,6 +102,11 @@ class MtuProbeTest {
     }
 
     @Override
+    public Map<Long, HealthReport> peekReports() {
+      throw new AssertionError("a probe reads no report");
+    }
+
+    @Override
     public long nanoTime() {
       return Duration.ofMillis(millis).toNanos();
     }

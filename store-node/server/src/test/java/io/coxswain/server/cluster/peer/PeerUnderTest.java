@@ -244,6 +244,13 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
   }
 
   @Override
+  public void requireSpaceForSnapshot(long bytes, long retainedBytes) throws IOException {
+    if (bytes > disk.freeBytes()) {
+      throw new IOException("the snapshot does not fit on the disk");
+    }
+  }
+
+  @Override
   public CompletableFuture<Void> onSnapshot(Message.InstallSnapshot message, String directory) {
     happened.add(new Happening.Snapshot(message, directory));
     return snapshotVerdict;

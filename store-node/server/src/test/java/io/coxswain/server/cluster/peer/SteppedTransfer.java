@@ -21,6 +21,17 @@ public final class SteppedTransfer {
   public SteppedTransfer(
       Message.InstallSnapshot message, Disk from, String source, Disk to, String target)
       throws IOException {
+    this(message, from, source, to, target, (_, _) -> {});
+  }
+
+  public SteppedTransfer(
+      Message.InstallSnapshot message,
+      Disk from,
+      String source,
+      Disk to,
+      String target,
+      ArrivingSnapshot.SpaceCheck space)
+      throws IOException {
     this.departing = new DepartingSnapshot(from, source);
     SnapshotStaging staging = new SnapshotStaging(to, target);
     for (List<RetainedFile> page = staging.listRetainedFilesAfter("");
@@ -29,7 +40,7 @@ public final class SteppedTransfer {
       departing.skipRetainedPrefixes(page);
     }
     SnapshotHead head = MessageEncoder.encode(message).addAllFiles(departing.files()).build();
-    this.arriving = new ArrivingSnapshot(to, Disk.File::sync, staging, head);
+    this.arriving = new ArrivingSnapshot(to, Disk.File::sync, space, staging, head);
   }
 
   /// Moves the next file; false if all are there, complete and on disk.

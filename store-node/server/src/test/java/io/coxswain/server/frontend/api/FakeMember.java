@@ -481,7 +481,7 @@ public final class FakeMember
   }
 
   @Override
-  public boolean isDiskSpaceLow() {
+  public boolean quorumLacksDiskSpace() {
     return diskLow;
   }
 

@@ -9,21 +9,18 @@ import io.coxswain.api.etcd.AlarmRequest.AlarmAction;
 import io.coxswain.api.etcd.AlarmType;
 import io.coxswain.api.etcd.PutRequest;
 import io.coxswain.server.node.MemberCore;
-import io.coxswain.server.sim.cluster.Mark;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
 import io.coxswain.server.sim.cluster.SimulatedHost;
 import io.coxswain.server.statemachine.contract.RequestKind;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 
 /// Everything is well again: every voter has to take a write and answer a linearizable read in time, and the
-/// NOSPACE alarm has to go by itself; but not if its member is gone, or could not note why it raised it: then a
-/// person disarms it, as in etcd.
+/// NOSPACE alarm has to go by itself; if no member has recorded its cause, a person disarms it, as in etcd.
 final class LastRequests {
   private static final long PAUSE_NANOS = 100_000_000L;
   private static final long LAST_WORD = 1;
@@ -55,17 +52,16 @@ final class LastRequests {
     return raised;
   }
 
-  /// Whether its member is there and has noted that its disk was full.
+  /// Whether a member has recorded that the alarm clears itself.
   private boolean isNoted(AlarmMember alarm) {
     return alarm.getAlarm() == AlarmType.NOSPACE
-        && memberOf(alarm).filter(host -> host.disk().exists(DISK_WAS_FULL)).isPresent();
+        && cluster.voters().stream()
+            .anyMatch(host -> host.disk().exists(markerOf(alarm.getMemberID(), host)));
   }
 
-  private Optional<SimulatedHost> memberOf(AlarmMember alarm) {
-    return cluster.hosts().stream()
-        .filter(
-            host -> host.core().filter(core -> core.memberId() == alarm.getMemberID()).isPresent())
-        .findFirst();
+  private static String markerOf(long member, SimulatedHost at) {
+    boolean own = at.core().orElseThrow().memberId() == member;
+    return own ? DISK_WAS_FULL : DISK_WAS_FULL + "-" + Long.toHexString(member);
   }
 
   private void disarm(AlarmMember alarm, SimulatedHost at) {
@@ -78,7 +74,7 @@ final class LastRequests {
     insist(
         at,
         member -> member.requests().propose(RequestKind.ALARM, request),
-        (_, _) -> cluster.count(Mark.ALARM_DISARMED));
+        (_, _) -> cluster.count("alarms that a person had to disarm"));
   }
 
   private void put(SimulatedHost at) {

@@ -53,7 +53,7 @@ public final class BitRot {
   }
 
   /// Flips a bit of a file below a directory; answers where, if there is any file.
-  Optional<String> flipSomewhere(String directory) {
+  public Optional<String> flipSomewhere(String directory) {
     try {
       if (!disk.get().exists(directory)) {
         return Optional.empty(); // it has not taken part yet

@@ -33,7 +33,6 @@ public enum Mark {
   LEVEL_RAISED_AFTER_UPGRADE("feature levels raised after an upgrade"),
   OLD_CLUSTER_GOES_ON("old clusters that went on beside a recovered one"),
   READ_PAUSED("pauses between the check of a quorum and the answer"),
-  ALARM_DISARMED("alarms that a person had to disarm"),
   RAN_ON("entries applied right after an installed snapshot"),
   LINK_RESET("links dialled again after a reset"),
   LINK_SILENT("links given up because nobody answered"),
@@ -62,8 +61,9 @@ public enum Mark {
       "installations finished at the next start", "completed an interrupted snapshot installation"),
   ENTRIES_READ_BACK("log entries read back from the disk", "read entries back from the WAL"),
   LOG_RELEASED("logs released after a flush", "flushed the state store and released the WAL"),
-  DISK_NEARLY_FULL(
-      "disks nearly full", "the disk is nearly full; writes are rejected until space is freed"),
+  DISK_FULL(
+      "members stopped by a full disk",
+      "the disk is full; this member appends no entries until space is freed"),
   ROOM_AGAIN("disks with room again", "the disk has enough free space again"),
   LEAD_GIVEN_UP(
       "leads handed over because of damage",

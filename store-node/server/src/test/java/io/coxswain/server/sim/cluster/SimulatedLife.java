@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A process of a member on a [SimulatedHost], from its start to its end.
 public final class SimulatedLife {
-  final Ledger memory;
+  public final Ledger memory;
   final PeerProgressTracker progress = new PeerProgressTracker();
   public final SimulatedClock clock;
   public final SimulatedLanes lanes;

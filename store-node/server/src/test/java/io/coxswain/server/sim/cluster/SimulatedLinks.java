@@ -162,6 +162,16 @@ final class SimulatedLinks implements MemberNetwork {
     return signs;
   }
 
+  @Override
+  public Map<Long, HealthReport> peekReports() {
+    Map<Long, HealthReport> reports = new TreeMap<>();
+    connections
+        .members()
+        .forEach(id ->
+            connections.reception(id).peekReport().ifPresent(report -> reports.put(id, report)));
+    return reports;
+  }
+
   /// The real transport's checks of a route.
   void toLife(String name, long id, Consumer<SimulatedLife> what) {
     SimulatedHost other = cluster.host(name).orElseThrow();

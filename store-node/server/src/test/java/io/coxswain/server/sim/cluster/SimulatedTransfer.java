@@ -75,7 +75,14 @@ final class SimulatedTransfer {
       to.arriving.displaced();
     }
     to.arriving = this;
-    files = new SteppedTransfer(message, sender.disk(), directory, receiver.disk(), target);
+    files =
+        new SteppedTransfer(
+            message,
+            sender.disk(),
+            directory,
+            receiver.disk(),
+            target,
+            to.inbox::requireSpaceForSnapshot);
     carry(this::step);
   }
 

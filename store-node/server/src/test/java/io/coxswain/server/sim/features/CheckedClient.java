@@ -156,7 +156,7 @@ final class CheckedClient {
       this.request = request;
       this.onSuccess = onSuccess;
       this.appliedAtStart = member.state().appliedMetadata().index();
-      this.diskWasLow = member.space().isSpaceLow();
+      this.diskWasLow = member.space().quorumLacksSpace();
     }
 
     @Override
@@ -202,7 +202,7 @@ final class CheckedClient {
       }
       WireError error = errorOf(status);
       return LOCAL_ERRORS.contains(error)
-          || (error == WireError.NO_SPACE && (diskWasLow || member.space().isSpaceLow()));
+          || (error == WireError.NO_SPACE && (diskWasLow || member.space().quorumLacksSpace()));
     }
 
     private WireError errorOf(Status status) {

@@ -108,7 +108,7 @@ class ReconfigCheckTest {
             0,
             progress);
     MemberList list = new MemberList(appliedConfIndex, members, Set.of());
-    return new ReconfigCheck(status, list, longConnected, strict)
+    return new ReconfigCheck(status, list, longConnected, Set.of(), strict)
         .check(change, expectedIndex, PROPOSER);
   }
 

@@ -44,11 +44,20 @@ public final class ArrivingSnapshot {
     void sync(Disk.File file) throws IOException;
   }
 
+  /// Decides whether a snapshot fits on the disk.
+  public interface SpaceCheck {
+    /// @param bytes the size of the files that have yet to arrive
+    /// @param retainedBytes the size of the files that are kept from an earlier transfer
+    /// @throws IOException if the snapshot does not fit
+    void require(long bytes, long retainedBytes) throws IOException;
+  }
+
   /// Validates the snapshot's header and prepares the directory for its files.
   ///
   /// @param syncing syncs each completed file
   /// @throws IOException if the header is invalid or the snapshot does not fit on the disk
-  public ArrivingSnapshot(Disk disk, Syncing syncing, SnapshotStaging staging, SnapshotHead head)
+  public ArrivingSnapshot(
+      Disk disk, Syncing syncing, SpaceCheck space, SnapshotStaging staging, SnapshotHead head)
       throws IOException {
     this.disk = disk;
     this.syncing = syncing;
@@ -64,7 +73,7 @@ public final class ArrivingSnapshot {
     this.directory = prepared.directory();
     this.reused = prepared.reused();
     long retained = reused.values().stream().mapToLong(FilePrefix::bytes).sum();
-    requireFreeSpace(retained);
+    requireFreeSpace(space, retained);
     syncOrFail(staging::sync);
     beginFile();
     progress.addWork(retained);
@@ -99,16 +108,13 @@ public final class ArrivingSnapshot {
     }
   }
 
-  private void requireFreeSpace(long retainedBytes) throws IOException {
-    long free = LongMath.saturatedAdd(disk.freeBytes(), retainedBytes);
-    for (SnapshotFile next : files) {
-      free -= next.getBytes();
-      if (free < 0) {
-        discard();
-        throw new IOException(
-            "the snapshot does not fit on the disk, which has %d bytes free"
-                .formatted(disk.freeBytes()));
-      }
+  private void requireFreeSpace(SpaceCheck space, long retainedBytes) throws IOException {
+    long total = files.stream().mapToLong(SnapshotFile::getBytes).reduce(0, LongMath::saturatedAdd);
+    try {
+      space.require(total - retainedBytes, retainedBytes);
+    } catch (IOException tooLarge) {
+      discard();
+      throw tooLarge;
     }
   }
 

@@ -359,7 +359,7 @@ final class RedirectPolicy {
           // A starved member reads renewals late, and cannot see how long they have waited. Only
           // the Go client reopens its stream without telling the application.
           case STARVED -> call.client() != ClientKind.GO;
-          case NONE, LOG_STALLED, DISK_STALLED, APPLY_STALLED, UNRECOGNIZED -> true;
+          case NONE, LOG_STALLED, DISK_STALLED, DISK_FULL, APPLY_STALLED, UNRECOGNIZED -> true;
         };
   }
 }
