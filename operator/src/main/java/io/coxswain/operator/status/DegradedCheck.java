@@ -74,7 +74,9 @@ final class DegradedCheck implements ConditionCheck {
                     .map(why -> "%s (%s)".formatted(pod, why))
                     .orElse(pod))
             .collect(Collectors.joining(", "));
-    String causes = new PartialFailures(view).describeCauses();
+    String causes =
+        new PartialFailures(view).describeCauses()
+            + SpaceUse.describeShortDisks(view).map("; "::concat).orElse("");
     return health.allVotersHealthy()
             || QuorumMath.survivesOneLoss(health.voterCount(), health.healthyCount())
         ? Finding.ofTrue(
@@ -111,7 +113,8 @@ final class DegradedCheck implements ConditionCheck {
         .or(() -> checkBlockedPods(view))
         .or(() -> checkPartialFailures(view))
         .or(() ->
-            SpaceUse.describeLowSpace(view)
+            SpaceUse.describeShortDisks(view)
+                .or(() -> SpaceUse.describeLowSpace(view))
                 .map(soon -> Finding.ofTrue(Reason.SPACE_RUNNING_OUT, soon)))
         .orElseGet(() ->
             Finding.ofFalse(

@@ -26,7 +26,7 @@ final class PartialFailures {
   /// The health findings that are listed first, because they can cause the problems in the leader's
   /// diagnosis. Other health findings may be mere symptoms, and are listed after the diagnosis.
   private static final Set<String> ROOT_CAUSES =
-      Set.of(HealthFindings.WRONG_MTU, HealthFindings.SLOW_DISK);
+      Set.of(HealthFindings.WRONG_MTU, HealthFindings.DISK_FULL, HealthFindings.SLOW_DISK);
 
   private final ClusterView view;
   private final List<MemberReport> reports;

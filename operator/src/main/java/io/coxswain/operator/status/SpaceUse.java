@@ -3,6 +3,7 @@ package io.coxswain.operator.status;
 import io.coxswain.crd.v1alpha1.StoreSpec;
 import io.coxswain.operator.assess.ByteSize;
 import io.coxswain.operator.assess.WantedSpace;
+import io.coxswain.operator.assess.membership.ShortDisks;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.storeclient.MemberReport.Space;
 import io.coxswain.operator.view.ClusterView;
@@ -18,7 +19,15 @@ final class SpaceUse {
 
   private static final long MEBIBYTE = 1 << 20;
 
+  private static final String DISK_REMEDY =
+      "; raise spec.storage.size or delete other files from the volume";
+
   private SpaceUse() {}
+
+  /// The members that are short of disk space, and the remedy; empty if there is none.
+  static Optional<String> describeShortDisks(ClusterView view) {
+    return ShortDisks.describe(view).map(disks -> disks + DISK_REMEDY);
+  }
 
   /// The cause of a NOSPACE alarm and its remedy; empty if there is no alarm.
   static Optional<String> describeNoSpaceAlarm(ClusterView view) {
@@ -28,15 +37,14 @@ final class SpaceUse {
   }
 
   private static String remedy(ClusterView view, Space space) {
-    List<String> lowDisks = podsMatching(view, Space::diskIsLow);
-    if (!lowDisks.isEmpty()) {
-      return "the disk of %s is nearly full; raise spec.storage.size or delete other files from the volume, and writes resume automatically"
-          .formatted(String.join(", ", lowDisks));
-    }
     List<String> fullOfKeys =
         podsMatching(view, member -> member.keys().percentUsed() >= USED_UP_PERCENT);
+    Optional<String> lowDisks = ShortDisks.describe(view);
+    if (lowDisks.isPresent() && fullOfKeys.isEmpty() && dataPercent(space) < USED_UP_PERCENT - 1) {
+      return lowDisks.get() + DISK_REMEDY + ", and writes resume automatically";
+    }
     if (!fullOfKeys.isEmpty()) {
-      return "the keys have filled the memory that %s can use for them (%s), so a larger disk or quota does not help; delete keys or give the members more memory (docs/runbooks/more-memory.md), then run: etcdctl alarm disarm"
+      return "the keys have filled the memory that %s can use for them (%s), so a larger disk or quota does not help; delete keys or give the members more memory (docs/runbooks/more-memory.md), and writes resume automatically"
           .formatted(String.join(", ", fullOfKeys), ByteSize.format(space.keys().bytesMax()));
     }
     if (dataPercent(space) >= WARNED_FROM_PERCENT) {

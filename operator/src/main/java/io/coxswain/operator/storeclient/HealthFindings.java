@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 /// Combines the members' findings about sick members and broken links, for the operator and the CLI.
 public final class HealthFindings {
   public static final String WRONG_MTU = "WrongMtu";
+  public static final String DISK_FULL = "DiskFull";
   public static final String SLOW_DISK = "SlowDisk";
   public static final String BROKEN_LINK = "BrokenLink";
   public static final String MEMBER_CUT_OFF = "MemberCutOff";
@@ -21,11 +22,12 @@ public final class HealthFindings {
 
   /// The causes whose culprit is a sick member.
   public static final Set<String> SICKNESSES =
-      Set.of(SLOW_DISK, MEMBER_CUT_OFF, REPLICATION_STALLED, APPLY_STALLED);
+      Set.of(DISK_FULL, SLOW_DISK, MEMBER_CUT_OFF, REPLICATION_STALLED, APPLY_STALLED);
 
   private static final List<String> CAUSES_BEFORE_EFFECTS =
       List.of(
           WRONG_MTU,
+          DISK_FULL,
           SLOW_DISK,
           BROKEN_LINK,
           MEMBER_CUT_OFF,

@@ -195,7 +195,7 @@ public record MemberReport(
   ///     quota
   /// @param growthBytesPerHour the growth rate over the last hour; empty if there is too little
   ///     history
-  /// @param diskIsLow whether its disk is nearly full, so that it rejects writes
+  /// @param disk the state of its disk
   /// @param keys the memory usage and limit of the key index
   /// @param fullMembers the members with a NOSPACE alarm, which blocks writes in the whole cluster
   /// @param corruptMembers the members with a CORRUPT alarm; ID 0 means that no majority has equal
@@ -204,7 +204,7 @@ public record MemberReport(
       SpaceSettings settings,
       long usedBytes,
       Optional<Long> growthBytesPerHour,
-      boolean diskIsLow,
+      Disk disk,
       Part keys,
       List<MemberId> fullMembers,
       List<MemberId> corruptMembers) {
@@ -212,6 +212,16 @@ public record MemberReport(
       fullMembers = List.copyOf(fullMembers);
       corruptMembers = List.copyOf(corruptMembers);
     }
+  }
+
+  /// A member's free disk space, compared with its limits.
+  ///
+  /// @param isLow whether the member is short of space
+  /// @param isFull whether it has stopped appending entries
+  /// @param neededBytes the additional free space that ends the shortage; 0 if its version does not
+  ///     report it
+  public record Disk(boolean isLow, boolean isFull, long neededBytes) {
+    public static final Disk ENOUGH = new Disk(false, false, 0);
   }
 
   /// A usage and its limit.

@@ -97,7 +97,8 @@ final class Wire {
         space.hasGrowthBytesPerHour()
             ? Optional.of(space.getGrowthBytesPerHour())
             : Optional.empty(),
-        space.getDiskIsLow(),
+        new MemberReport.Disk(
+            space.getDiskIsLow(), space.getDiskIsFull(), space.getDiskNeededBytes()),
         new MemberReport.Part(space.getKeysBytes(), space.getKeysBytesMax()),
         membersWithAlarm(space, AlarmType.NOSPACE),
         membersWithAlarm(space, AlarmType.CORRUPT));

@@ -2,6 +2,7 @@ package io.coxswain.operator.model;
 
 import io.coxswain.api.telemetry.Health;
 import io.coxswain.operator.storeclient.MemberId;
+import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.storeclient.SpaceSettings;
 import java.time.Duration;
 import java.util.HashSet;
@@ -32,7 +33,7 @@ public final class ModelMember {
   /// Whether the NOSPACE alarm stands in its name.
   public boolean full;
 
-  public boolean diskIsLow;
+  public MemberReport.Disk disk = MemberReport.Disk.ENOUGH;
 
   /// What its keys take of the 100 MiB there are for them.
   public long keysMebibytes = 1;

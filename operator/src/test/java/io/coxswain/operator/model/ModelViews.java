@@ -141,7 +141,7 @@ public final class ModelViews {
                 self.space,
                 cluster.usedBytes,
                 cluster.growthBytesPerHour,
-                self.diskIsLow,
+                self.disk,
                 new MemberReport.Part(self.keysMebibytes << 20, 100L << 20),
                 cluster.members.stream()
                     .filter(member -> member.full)

@@ -263,7 +263,8 @@ public final class ModelWorld {
                   cluster.lastIndex - KEPT_ENTRIES,
                   cluster.lastIndex);
     }
-    cluster.podReady.put(member.pod, member.up && member.started && !member.learner);
+    cluster.podReady.put(
+        member.pod, member.up && member.started && !member.learner && !member.disk.isFull());
   }
 
   private boolean keepsUp(ModelMember member) {

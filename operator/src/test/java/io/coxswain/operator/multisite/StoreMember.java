@@ -122,7 +122,7 @@ final class StoreMember {
                 space,
                 1 << 20,
                 Optional.empty(),
-                false,
+                MemberReport.Disk.ENOUGH,
                 new MemberReport.Part(1, 100),
                 List.of(),
                 group.corruptAlarms)),

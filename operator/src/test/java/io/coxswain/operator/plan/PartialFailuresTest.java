@@ -12,6 +12,7 @@ import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelMember;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
+import io.coxswain.operator.storeclient.MemberReport.Disk;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,7 +96,8 @@ class PartialFailuresTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"MemberCutOff", "ReplicationStalled", "SlowDisk", "ApplyStalled"})
+  @ValueSource(
+      strings = {"MemberCutOff", "ReplicationStalled", "SlowDisk", "ApplyStalled", "DiskFull"})
   void aSickMemberIsNamedAndKeepsItsVolume(String cause) {
     sicken(2, cause);
 
@@ -105,6 +107,30 @@ class PartialFailuresTest {
     assertThat(condition("HeartbeatHealthy")).startsWith("False " + cause);
     assertThat(condition("Available")).contains("True", "2 of 3");
     assertThat(steps()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, true, 3", "3, false, 2", "5, true, 4", "5, false, 3"})
+  void theBudgetCountsAFullMemberAsDownEvenIfItsPodIsReady(int voters, boolean ready, int wanted) {
+    world = settled(voters);
+    member(2).disk = new Disk(true, true, 1 << 20);
+    world.cluster.podReady.put("config-2", ready);
+
+    assertThat(minAvailable()).isEqualTo(wanted);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, true, false", "5, true, false", "3, false, false", "5, false, true"})
+  void aRolloutWaitsForAFullMemberAndDoesNotCauseNoSpace(int voters, boolean full, boolean rolls) {
+    world = settled(voters);
+    member(1).disk = new Disk(true, full, 1 << 20);
+    world.cluster.version = "0.2.0";
+
+    assertThat(steps().stream().anyMatch(Step.EvictPod.class::isInstance)).isEqualTo(rolls);
+
+    member(1).disk = Disk.ENOUGH;
+    assertThat(world.settle()).isTrue();
+    assertThat(condition("MembersUpToDate")).startsWith("True");
   }
 
   @Test

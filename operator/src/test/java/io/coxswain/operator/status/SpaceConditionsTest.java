@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.crd.v1alpha1.StoreSpecBuilder;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelWorld;
+import io.coxswain.operator.storeclient.MemberReport.Disk;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -56,7 +57,7 @@ class SpaceConditionsTest {
             "a full disk",
             c -> {
               fill(c, 100);
-              c.require("config-1").diskIsLow = true;
+              c.require("config-1").disk = new Disk(true, false, 0);
             },
             "Available",
             "False",
@@ -90,6 +91,31 @@ class SpaceConditionsTest {
                 + " writes, run: etcdctl alarm disarm"));
   }
 
+  static Stream<Arguments> shortDisks() {
+    return Stream.of(
+        story(
+            "one nearly full disk",
+            c -> c.require("config-1").disk = new Disk(true, false, 300 << 20),
+            "Degraded",
+            "True",
+            "SpaceRunningOut",
+            "the disk of config-1 is nearly full and needs 300Mi more; raise spec.storage.size"),
+        story(
+            "one full disk",
+            c -> c.require("config-1").disk = new Disk(true, true, 500 << 20),
+            "Degraded",
+            "True",
+            "BelowQuorumMargin",
+            "the disk of config-1 is full and needs 500Mi more; raise spec.storage.size"),
+        story(
+            "one full disk",
+            c -> c.require("config-1").disk = new Disk(true, true, 500 << 20),
+            "Available",
+            "True",
+            "QuorumHealthy",
+            "2 of 3"));
+  }
+
   private static void use(ModelCluster cluster, long mebibytes) {
     cluster.usedBytes = mebibytes << 20;
     cluster.growthBytesPerHour = Optional.of(12L << 20);
@@ -107,7 +133,7 @@ class SpaceConditionsTest {
   }
 
   @ParameterizedTest(name = "{0}: {2}={3}")
-  @MethodSource("stories")
+  @MethodSource({"stories", "shortDisks"})
   void say(
       String name,
       Consumer<ModelCluster> change,

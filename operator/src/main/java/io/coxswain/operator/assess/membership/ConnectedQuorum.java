@@ -33,11 +33,12 @@ public final class ConnectedQuorum {
     this.broken = BrokenLink.findAmong(view, Sets.union(evictable, health.healthy()));
   }
 
-  /// The lowest `minAvailable` with which every choice of evictions leaves a connected quorum. It is 0 if no link is known to be broken.
+  /// The lowest `minAvailable` with which every choice of evictions leaves a connected quorum. It is 0 if no link is known to be broken, and no
+  /// member has a full disk. Such a member can be ready, although it does not help to commit.
   public static int minAvailable(ClusterView view) {
     return Health.of(view)
         .map(health -> new ConnectedQuorum(view, health.withoutTerminating(view)))
-        .filter(quorum -> !quorum.broken.isEmpty())
+        .filter(quorum -> !quorum.broken.isEmpty() || !ShortDisks.fullMembers(view).isEmpty())
         .map(ConnectedQuorum::podsToKeep)
         .orElse(0);
   }

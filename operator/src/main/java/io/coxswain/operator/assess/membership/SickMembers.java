@@ -24,7 +24,9 @@ public final class SickMembers {
             .filter(finding -> HealthFindings.SICKNESSES.contains(finding.getCause()))
             .map(Finding::getCulprit)
             .collect(Collectors.toSet());
-    return matchingFollowers(view, member -> names.contains(member.name()));
+    Set<MemberId> full = ShortDisks.fullMembers(view);
+    return matchingFollowers(
+        view, member -> names.contains(member.name()) || full.contains(member.memberId()));
   }
 
   /// The followers that must not become the leader, because the members' own leader placement would

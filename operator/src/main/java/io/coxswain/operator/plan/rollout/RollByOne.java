@@ -3,6 +3,7 @@ package io.coxswain.operator.plan.rollout;
 import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.operator.assess.PodTrouble;
 import io.coxswain.operator.assess.membership.LastKnownList;
+import io.coxswain.operator.assess.membership.ShortDisks;
 import io.coxswain.operator.assess.rollout.PodRevision;
 import io.coxswain.operator.assess.rollout.Rollout;
 import io.coxswain.operator.assess.rollout.VersionGuard;
@@ -106,7 +107,18 @@ public final class RollByOne implements Rule {
                     "%s is not running; recreating its pod with the new spec"
                         .formatted(pod.name())))
             .or(() -> Restarts.reasonToWait(situation).map(Restarts::waitDecision))
+            .or(() -> awaitDiskSpace(situation))
             .orElseGet(() -> Restarts.planNextStep(situation, members, "with the changed spec")));
+  }
+
+  private static Optional<Decision> awaitDiskSpace(Situation situation) {
+    return ShortDisks.describe(situation.view())
+        .filter(_ ->
+            ShortDisks.wouldRestartStopWrites(situation.view(), situation.health().orElseThrow()))
+        .map(disks ->
+            Restarts.waitDecision(
+                "a restart would stop writes with NOSPACE, because %s; raise spec.storage.size or free that space"
+                    .formatted(disks)));
   }
 
   private static String onDeleteMessage(ClusterView view, List<PodView> outdated) {

@@ -1,6 +1,7 @@
 package io.coxswain.operator.plan.volume;
 
 import io.coxswain.operator.assess.WantedSpace;
+import io.coxswain.operator.assess.membership.ShortDisks;
 import io.coxswain.operator.assess.volume.Expansions;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Refusals;
@@ -104,6 +105,7 @@ public final class GrowVolumes implements Rule {
                     Reason.RESIZING,
                     "%s is not running; recreating its pod to expand its file system"
                         .formatted(pod.name())))
+            .or(() -> restartFullMember(view, pods))
             .or(() ->
                 Restarts.reasonToWait(situation)
                     .map(why ->
@@ -112,6 +114,19 @@ public final class GrowVolumes implements Rule {
                             "a file system grows only when its pod restarts; " + why,
                             RECHECK)))
             .orElseGet(() -> Restarts.planNextStep(situation, pods, "to expand its file system")));
+  }
+
+  /// A member with a full disk becomes healthy only through this restart, so it does not wait.
+  private static Optional<Decision> restartFullMember(ClusterView view, List<PodView> pods) {
+    return pods.stream()
+        .filter(pod -> ShortDisks.isFull(view, pod.name()) && !pod.ready())
+        .findFirst()
+        .map(pod ->
+            new Decision.Act(
+                new Step.EvictPod(pod),
+                Reason.RESIZING,
+                "the disk of %s is full; recreating its pod to expand its file system"
+                    .formatted(pod.name())));
   }
 
   private static Stream<VolumeView> volumesNotMigrating(Situation situation) {

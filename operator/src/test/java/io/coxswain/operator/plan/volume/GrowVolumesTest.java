@@ -7,11 +7,13 @@ import io.coxswain.crd.v1alpha1.StoreSpecBuilder;
 import io.coxswain.crd.v1alpha1.UpdateSpec;
 import io.coxswain.crd.v1alpha1.UpdateSpecBuilder;
 import io.coxswain.operator.assess.ByteSize;
+import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelPod;
 import io.coxswain.operator.model.ModelResizer;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.resource.StatefulSets;
+import io.coxswain.operator.storeclient.MemberReport.Disk;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +94,17 @@ class GrowVolumesTest {
     assertThat(scenario.stepsUntilRest())
         .noneMatch(step -> step.matches("(EvictPod|AddLearner).*"));
     assertThatAllVolumesHave(8);
+  }
+
+  @Test
+  void anOfflineExpansionDoesNotWaitForTheMemberWhoseFullDiskItFixes() {
+    cluster.require("config-1").disk = new Disk(true, true, GIB);
+    grow(ModelResizer.Mode.OFFLINE);
+
+    assertThat(scenario.run(400))
+        .filteredOn(Decision.Act.class::isInstance)
+        .extracting(Decision::text)
+        .contains("the disk of config-1 is full; recreating its pod to expand its file system");
   }
 
   @Test
