@@ -4,14 +4,17 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.coxswain.api.etcd.MaintenanceGrpc;
 import io.coxswain.api.etcd.SnapshotRequest;
 import io.coxswain.api.etcd.SnapshotResponse;
+import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
+import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.BlockingClientCall;
+import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -19,6 +22,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +32,10 @@ import org.jspecify.annotations.Nullable;
 public final class Connection implements AutoCloseable {
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
   private static final int ATTEMPTS = 8;
+
+  /// A member whose disk hangs keeps its connection alive, but sends nothing. The limit is long
+  /// because a member reads its whole state before it sends the first byte.
+  private static final Duration SNAPSHOT_SILENCE_MAX = Duration.ofMinutes(30);
 
   private final String name;
   private final Endpoints endpoints;
@@ -145,10 +154,33 @@ public final class Connection implements AutoCloseable {
 
   /// Streams a snapshot to `file`, like `etcdctl snapshot save`.
   public static void saveSnapshot(Channel member, OutputStream file) throws IOException {
-    Iterator<SnapshotResponse> blobs =
-        MaintenanceGrpc.newBlockingStub(member).snapshot(SnapshotRequest.getDefaultInstance());
-    while (blobs.hasNext()) {
-      blobs.next().getBlob().writeTo(file);
+    saveSnapshot(member, file, SNAPSHOT_SILENCE_MAX);
+  }
+
+  static void saveSnapshot(Channel member, OutputStream file, Duration silenceMax)
+      throws IOException {
+    BlockingClientCall<?, SnapshotResponse> call =
+        ClientCalls.blockingV2ServerStreamingCall(
+            member,
+            MaintenanceGrpc.getSnapshotMethod(),
+            CallOptions.DEFAULT,
+            SnapshotRequest.getDefaultInstance());
+    try {
+      SnapshotResponse next;
+      while ((next = call.read(silenceMax.toNanos(), TimeUnit.NANOSECONDS)) != null) {
+        next.getBlob().writeTo(file);
+      }
+    } catch (StatusException failed) {
+      throw failed.getStatus().asRuntimeException(failed.getTrailers());
+    } catch (TimeoutException _) {
+      throw Status.DEADLINE_EXCEEDED
+          .withDescription("the member has stopped sending its snapshot; check its disk")
+          .asRuntimeException();
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      throw Status.CANCELLED.withDescription("interrupted").withCause(stopped).asRuntimeException();
+    } finally {
+      call.cancel("the download has ended", null);
     }
   }
 

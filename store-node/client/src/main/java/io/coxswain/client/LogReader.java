@@ -10,15 +10,17 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /// Reads the Raft log from a member that still has the requested entries. The reader keeps using
-/// that member, because a new connection costs a TLS handshake and a login. [#isEntryDiscarded] is true
+/// that member unless it is sick, because a new connection costs a TLS handshake and a login.
+/// [#isEntryDiscarded] is true
 /// for a returned response only if no reachable member has the entries.
 public final class LogReader implements AutoCloseable {
-  /// After this many reads from the leader, the reader looks for a follower again.
-  private static final int READS_AT_LEADER_MAX = 200;
+  /// After this many reads from the leader or a sick member, the reader looks for a better one.
+  private static final int FALLBACK_READS_MAX = 200;
 
   private final Connection connection;
   private final LongFunction<MemberCall<ReadLogResponse>> requests;
-  private int readsAtLeader;
+  private int readsAtFallback;
+  private boolean selectedSick;
 
   /// @param requests creates the call that reads from a given index, based on [#readLogCall]. The call
   ///     may throw to reject a response.
@@ -39,6 +41,9 @@ public final class LogReader implements AutoCloseable {
     for (int attempt = 1; ; attempt++) {
       ReadLogResponse response = connection.callAnyMember(requests.apply(fromIndex));
       if (!isEntryDiscarded(fromIndex, response)) {
+        if (response.getSick() && connection.addressCount() > 1) {
+          connection.close();
+        }
         return response;
       }
       connection.close();
@@ -48,7 +53,7 @@ public final class LogReader implements AutoCloseable {
     }
   }
 
-  /// Reads the entries from a follower, or from the leader if no follower can serve them.
+  /// Reads the entries from a healthy follower, or else from the leader or a sick member.
   ///
   /// @throws StatusRuntimeException if no member responds
   public synchronized ReadLogResponse readPreferringFollower(long fromIndex) throws IOException {
@@ -57,15 +62,22 @@ public final class LogReader implements AutoCloseable {
         connection
             .tryCurrentMember(request)
             .filter(response -> !isEntryDiscarded(fromIndex, response))
-            .filter(response -> !response.getLeads() || ++readsAtLeader < READS_AT_LEADER_MAX);
+            .filter(response -> !response.getSick() || selectedSick)
+            .filter(response ->
+                rank(fromIndex, response) == 0 || ++readsAtFallback < FALLBACK_READS_MAX);
     if (usable.isPresent()) {
       return usable.get();
     }
-    readsAtLeader = 0;
-    return connection.selectMember(
-        request,
-        response ->
-            (isEntryDiscarded(fromIndex, response) ? 2 : 0) + (response.getLeads() ? 1 : 0));
+    readsAtFallback = 0;
+    ReadLogResponse best = connection.selectMember(request, response -> rank(fromIndex, response));
+    selectedSick = best.getSick();
+    return best;
+  }
+
+  private static int rank(long fromIndex, ReadLogResponse response) {
+    return (isEntryDiscarded(fromIndex, response) ? 4 : 0)
+        + (response.getSick() ? 2 : 0)
+        + (response.getLeads() ? 1 : 0);
   }
 
   /// Whether the member has applied the requested entry and then discarded it.

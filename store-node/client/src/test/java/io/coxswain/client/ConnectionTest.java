@@ -2,10 +2,13 @@ package io.coxswain.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.api.backup.ReadLogResponse;
 import io.coxswain.api.etcd.MaintenanceGrpc;
+import io.coxswain.api.etcd.SnapshotRequest;
+import io.coxswain.api.etcd.SnapshotResponse;
 import io.coxswain.api.etcd.StatusRequest;
 import io.coxswain.api.etcd.StatusResponse;
 import io.grpc.Channel;
@@ -13,6 +16,7 @@ import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -20,11 +24,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// One URL whose host name has three addresses in the test's `hosts` file, as a headless Service has. Only the last member runs.
 class ConnectionTest {
@@ -42,6 +48,12 @@ class ConnectionTest {
                   public void status(StatusRequest request, StreamObserver<StatusResponse> client) {
                     client.onNext(StatusResponse.newBuilder().setLeader(3).build());
                     client.onCompleted();
+                  }
+
+                  @Override
+                  public void snapshot(
+                      SnapshotRequest request, StreamObserver<SnapshotResponse> client) {
+                    client.onNext(SnapshotResponse.getDefaultInstance());
                   }
                 })
             .build()
@@ -99,6 +111,35 @@ class ConnectionTest {
       ReadLogResponse response = preferFollower ? log.readPreferringFollower(1) : log.read(1);
       assertThat(response.getAppliedIndex()).isEqualTo(expected);
     }
+  }
+
+  /// The first member that is asked falls sick, but keeps responding.
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theLogReaderLeavesAMemberThatFallsSick(boolean preferFollower) throws IOException {
+    AtomicReference<Channel> last = new AtomicReference<>();
+    AtomicReference<Channel> sick = new AtomicReference<>();
+    LogReader log =
+        new LogReader(
+            connection,
+            _ -> channel -> ReadLogResponse.newBuilder().setSick(channel == sick.get()).build());
+    for (int i = 0; i < 3; i++) {
+      var _ = preferFollower ? log.readPreferringFollower(0) : log.read(0);
+      last.set(connection.channel());
+      sick.compareAndSet(null, last.get());
+    }
+
+    assertThat(last.get()).isNotSameAs(sick.get());
+  }
+
+  @Test
+  void aSnapshotThatStopsArrivingFails() throws IOException {
+    assertThat(connection.callAnyMember(this::leader)).isEqualTo(3);
+
+    assertThatThrownBy(() ->
+            Connection.saveSnapshot(
+                connection.channel(), OutputStream.nullOutputStream(), Duration.ofMillis(10)))
+        .hasMessageContaining("has stopped sending its snapshot");
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.coxswain.api.backup.ReadLogResponse;
 import io.coxswain.api.standby.RequestLimits;
 import io.coxswain.api.standby.VoterHashes;
 import io.coxswain.api.telemetry.Assessment;
+import io.coxswain.api.telemetry.Health.Sickness;
 import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.api.telemetry.TimingPolicy;
 import io.coxswain.raft.Timing;
@@ -105,6 +106,7 @@ final class Administration {
             response
                 .setClusterId(core.clusterId())
                 .setLeads(core.leaders().latest().leaderId() == core.memberId())
+                .setSick(core.health().health().getSickness() != Sickness.NONE)
                 .build());
   }
 

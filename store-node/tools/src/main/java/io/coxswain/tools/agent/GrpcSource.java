@@ -21,11 +21,14 @@ import java.util.concurrent.Future;
 public final class GrpcSource implements BackupSource, AutoCloseable {
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration HASH_TIMEOUT = Duration.ofMinutes(10);
+  private static final Duration SNAPSHOT_HASH_TIMEOUT = Duration.ofHours(1);
 
   private final Endpoints endpoints;
   private volatile long clusterId;
   private final LogReader reader;
   private final LogReader prober;
+  private final Connection takingTurns;
+  private boolean snapshotFailed;
 
   /// @param clusterId the expected cluster ID; members of other clusters are not used. If 0, the ID
   ///     is taken from the first response.
@@ -34,6 +37,7 @@ public final class GrpcSource implements BackupSource, AutoCloseable {
     this.clusterId = clusterId;
     this.reader = newReader(newConnection());
     this.prober = newReader(newConnection());
+    this.takingTurns = newConnection();
   }
 
   private Connection newConnection() {
@@ -78,18 +82,28 @@ public final class GrpcSource implements BackupSource, AutoCloseable {
     }
   }
 
+  /// After a failure, the members take turns, because the preferred follower may be unable to read
+  /// its state.
   @Override
-  public HashKVResponse saveSnapshot(OutputStream file) throws IOException {
-    try (Connection connection = newConnection()) {
-      long revision = newReader(connection).readPreferringFollower(0).getRevision();
+  public synchronized HashKVResponse saveSnapshot(OutputStream file) throws IOException {
+    boolean retries = snapshotFailed;
+    snapshotFailed = true;
+    try (Connection connection = retries ? takingTurns : newConnection()) {
+      ReadLogResponse position =
+          retries
+              ? connection.callAnyMember(member -> readLog(member, 0))
+              : newReader(connection).readPreferringFollower(0);
       // Start the hash and the snapshot together: a compaction between them would make the hashes
       // incomparable.
       Future<HashKVResponse> hash =
           MaintenanceGrpc.newFutureStub(connection.channel())
               .withInterceptors(FreshHash.interceptor())
-              .hashKV(HashKVRequest.newBuilder().setRevision(revision).build());
+              .withDeadlineAfter(SNAPSHOT_HASH_TIMEOUT)
+              .hashKV(HashKVRequest.newBuilder().setRevision(position.getRevision()).build());
       Connection.saveSnapshot(connection.channel(), file);
-      return Connection.await(hash);
+      HashKVResponse result = Connection.await(hash);
+      snapshotFailed = false;
+      return result;
     }
   }
 
