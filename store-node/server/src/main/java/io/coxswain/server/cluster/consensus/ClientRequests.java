@@ -1,6 +1,5 @@
 package io.coxswain.server.cluster.consensus;
 
-import io.coxswain.server.base.fault.RequestFailed;
 import io.coxswain.api.error.WireError;
 import io.coxswain.raft.Input;
 import io.coxswain.raft.Payload;
@@ -8,6 +7,7 @@ import io.coxswain.raft.ProposalResult;
 import io.coxswain.raft.RaftStatus;
 import io.coxswain.raft.Ready;
 import io.coxswain.raft.RoleKind;
+import io.coxswain.server.base.fault.RequestFailed;
 import io.coxswain.server.cluster.state.ApplierEvent;
 import io.coxswain.server.statemachine.membership.ReconfigCheck;
 import java.util.ArrayDeque;
@@ -238,8 +238,12 @@ final class ClientRequests {
     pending.changes().expire(cutoffNanos, view::timeoutError);
     inFlight.removeCompleted();
     commits.expire(cutoffNanos);
-    while (!readsOnFullDisk.isEmpty() && readsOnFullDisk.getFirst().startNanos() - cutoffNanos <= 0) {
-      readsOnFullDisk.removeFirst().reader().completeExceptionally(new RequestFailed(WireError.TIMEOUT));
+    while (!readsOnFullDisk.isEmpty()
+        && readsOnFullDisk.getFirst().startNanos() - cutoffNanos <= 0) {
+      readsOnFullDisk
+          .removeFirst()
+          .reader()
+          .completeExceptionally(new RequestFailed(WireError.TIMEOUT));
     }
     reads.fail(read -> read.startNanos() - cutoffNanos <= 0, WireError.TIMEOUT);
   }

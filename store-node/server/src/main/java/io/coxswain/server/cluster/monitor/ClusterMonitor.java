@@ -1,6 +1,5 @@
 package io.coxswain.server.cluster.monitor;
 
-import java.util.function.BooleanSupplier;
 import com.google.protobuf.MessageLite;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.etcd.AlarmRequest;
@@ -25,6 +24,7 @@ import io.coxswain.server.statemachine.contract.ClusterRole;
 import io.coxswain.server.statemachine.contract.RequestKind;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -332,7 +332,10 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
           .addKeyValue("needed-bytes", next.getNeededBytes())
           .log(describe(next.getState()));
     }
-    gate.set(level.mayAppend(needed), next.getState() == DiskReport.State.STOPPED, level.appendableBytes());
+    gate.set(
+        level.mayAppend(needed),
+        next.getState() == DiskReport.State.STOPPED,
+        level.appendableBytes());
     quorumLacksSpace = lacksSpace;
     boolean changed =
         next.getState() != report.getState() || next.getQuorum() != report.getQuorum();

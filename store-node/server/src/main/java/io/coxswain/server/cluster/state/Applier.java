@@ -165,7 +165,8 @@ public final class Applier implements Lane<ApplierEvent> {
 
   private void serveReads() {
     long applied = state.appliedMetadata().index();
-    while (!reads.isEmpty() && (reads.element().index() <= applied || hasTimedOut(reads.element()))) {
+    while (!reads.isEmpty()
+        && (reads.element().index() <= applied || hasTimedOut(reads.element()))) {
       reads.remove().readers().forEach(reader -> completeRead(reader));
     }
   }
