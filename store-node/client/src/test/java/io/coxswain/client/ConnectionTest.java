@@ -22,9 +22,9 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -117,19 +117,19 @@ class ConnectionTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void theLogReaderLeavesAMemberThatFallsSick(boolean preferFollower) throws IOException {
-    AtomicReference<Channel> last = new AtomicReference<>();
-    AtomicReference<Channel> sick = new AtomicReference<>();
+    Set<Channel> sick = ConcurrentHashMap.newKeySet();
     LogReader log =
         new LogReader(
             connection,
-            _ -> channel -> ReadLogResponse.newBuilder().setSick(channel == sick.get()).build());
+            _ -> channel -> ReadLogResponse.newBuilder().setSick(sick.contains(channel)).build());
     for (int i = 0; i < 3; i++) {
       var _ = preferFollower ? log.readPreferringFollower(0) : log.read(0);
-      last.set(connection.channel());
-      sick.compareAndSet(null, last.get());
+      if (i == 0) {
+        sick.add(connection.channel());
+      }
     }
 
-    assertThat(last.get()).isNotSameAs(sick.get());
+    assertThat(sick).doesNotContain(connection.channel());
   }
 
   @Test
