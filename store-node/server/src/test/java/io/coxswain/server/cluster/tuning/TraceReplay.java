@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.server.cluster.tuning.Trace.Event;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,11 +24,10 @@ final class TraceReplay {
 
   static void requireRecordedScores(String set) throws IOException {
     Path folder = TRACES.resolve(set);
-    List<InjectionScore> scores = new ArrayList<>();
+    List<InjectionScore> scores;
     try (Stream<Path> files = Files.list(folder)) {
-      for (Path trace : files.filter(one -> one.toString().endsWith(".gz")).sorted().toList()) {
-        scores.addAll(replay(Trace.read(trace)));
-      }
+      List<Path> traces = files.filter(one -> one.toString().endsWith(".gz")).sorted().toList();
+      scores = traces.parallelStream().flatMap(trace -> replay(read(trace)).stream()).toList();
     }
     assertThat(scores).as("injections in %s", folder).isNotEmpty();
     StringBuilder report = new StringBuilder(ConfusionMatrix.format(scores)).append('\n');
@@ -37,6 +37,14 @@ final class TraceReplay {
       Files.writeString(folder.resolve("scores.txt"), report);
     }
     assertThat(folder.resolve("scores.txt")).hasContent(report.toString());
+  }
+
+  private static List<Event> read(Path trace) {
+    try {
+      return Trace.read(trace);
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
   }
 
   /// Scores the injections that the trace contains up to their end.
