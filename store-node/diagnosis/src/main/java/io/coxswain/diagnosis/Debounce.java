@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /// Keeps findings from flapping. A finding is raised after its symptom has lasted 6 s (longer for
 /// some causes), and cleared after the symptom has been clearly absent for 20 s. Only a recent delay
-/// starts a finding, and the evidence says so when the symptom has stopped.
+/// raises a finding, and the evidence says so when the symptom has stopped.
 ///
 /// @param next receives the suspected findings, which have not lasted long enough to be raised
 record Debounce(Assessment before, Assessment.Builder next, long elapsedMillis, long unixMillis) {
@@ -47,7 +47,9 @@ record Debounce(Assessment before, Assessment.Builder next, long elapsedMillis, 
             && (found.isEmpty()
                 || (aboveRaiseLimit.get().getHarmful() && !found.get().getHarmful()));
     Optional<Finding> begun =
-        worse ? raiseIfPersistent(subject, aboveRaiseLimit.orElseThrow()) : Optional.empty();
+        worse
+            ? raiseIfPersistent(subject, aboveRaiseLimit.orElseThrow(), recent)
+            : Optional.empty();
     return begun
         .or(() ->
             found.flatMap(
@@ -65,12 +67,12 @@ record Debounce(Assessment before, Assessment.Builder next, long elapsedMillis, 
         : finding.toBuilder().setEvidence(PAST + finding.getEvidence()).build();
   }
 
-  private Optional<Finding> raiseIfPersistent(Subject subject, Finding seen) {
+  private Optional<Finding> raiseIfPersistent(Subject subject, Finding seen, boolean recent) {
     long lasted =
         find(subject, before.getSuspectedList())
             .map(old -> old.getPendingMillis() + elapsedMillis)
             .orElse(0L);
-    if (lasted >= raiseDelayMillis(subject.cause())) {
+    if (recent && lasted >= raiseDelayMillis(subject.cause())) {
       return Optional.of(seen.toBuilder().setSinceUnixMillis(unixMillis - lasted).build());
     }
     next.addSuspected(seen.toBuilder().setPendingMillis(lasted));

@@ -17,6 +17,9 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Thresholds limits) {
   /// Up to this loss rate, two losses in a row are not expected.
   private static final double RARE_LOSS = 1e-3;
 
+  /// Two losses in a row cost this many retransmission timeouts, because the second one doubles.
+  private static final int TWO_LOSSES_RTOS = 3;
+
   /// TCP delays up to this length are ignored, because delayed ACKs alone can add this much to the
   /// kernel's round-trip estimate.
   private static final double KERNEL_NOISE_MILLIS = 80;
@@ -59,7 +62,7 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Thresholds limits) {
   private double retransmissionMillis(LinkTelemetry measured) {
     double rto = rtoMillis(measured);
     double loss = measured.getLoss();
-    return loss <= 0 ? 0 : loss <= RARE_LOSS ? rto : 3 * rto;
+    return loss <= 0 ? 0 : loss <= RARE_LOSS ? rto : TWO_LOSSES_RTOS * rto;
   }
 
   /// The kernel's timeout counts only while the link loses messages. Jitter raises it too, so that
@@ -117,7 +120,8 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Thresholds limits) {
             hostEvidenceDuringDelays()
                 .mapToDouble(HostEvidence::maxDelayFromLongestCpuWaitsMillis)
                 .sum());
-    return jitterMillis() == 0 && delay > hosts ? delay : 0;
+    double losses = hasLossAtEitherEnd() ? TWO_LOSSES_RTOS * rtoMillis(link.measured()) : 0;
+    return jitterMillis() == 0 && delay > Math.max(hosts, EXPLAINED_MARGIN * losses) ? delay : 0;
   }
 
   /// The recurring delay of probe responses, or 0 if retransmissions explain it.

@@ -250,6 +250,17 @@ class AttributionTest {
     assertThat(named()).containsExactlyInAnyOrder("PacketLoss a to b", "NetworkJitter b to c");
   }
 
+  @Test
+  void aDelayThatTwoLossesInARowCouldCauseIsNotCalledUnknown() {
+    patient.timing = new Timing(30, 300, 30);
+    patient.link(1, 2).setLoss(0.075).setLosing(true);
+    patient.link(2, 3).setDelays(recurring(600));
+    assertThat(patient.after(30)).extracting(Finding::getCause).containsExactly("PacketLoss");
+
+    patient.link(2, 3).setDelays(recurring(1500));
+    assertThat(patient.after(30)).extracting(Finding::getCause).contains("UnknownDelay");
+  }
+
   @ParameterizedTest(name = "loss from {0} to {1}")
   @CsvSource({"1, 2", "2, 1", "2, 3"})
   void aLossThatHasCeasedDoesNotExplainJitterThatRaisesTheKernelsTimeout(long from, long to) {

@@ -79,12 +79,14 @@ class PastFindingsTest {
   }
 
   @Test
-  void aRareDelayStartsAFindingThatIsRaisedAfterIt() {
+  void aRareDelayRaisesAFindingWhenItRecurs() {
     delay("UnknownDelay", 1000);
     assertThat(patient.after(4)).isEmpty();
     delay("UnknownDelay", 20_000);
+    assertThat(patient.after(20)).isEmpty();
 
-    assertOne(patient.after(20), "UnknownDelay", true);
+    delay("UnknownDelay", 1000);
+    assertOne(patient.after(2), "UnknownDelay", false);
   }
 
   @Test
