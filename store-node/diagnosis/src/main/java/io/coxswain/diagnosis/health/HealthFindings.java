@@ -17,6 +17,13 @@ import java.util.stream.Stream;
 /// @param health the result of [HealthRule] for `cluster`
 /// @param names maps a member's ID to its name
 public record HealthFindings(Connectivity cluster, Health health, LongFunction<String> names) {
+  private static final String PAST = "not seen at the moment, but it keeps returning: ";
+
+  /// Whether the finding is about a member that has no symptoms, and is still sick only because it
+  /// has relapsed before.
+  public static boolean isPast(Finding finding) {
+    return finding.getEvidence().startsWith(PAST);
+  }
 
   /// Returns the findings, those about links before those about members.
   ///
@@ -109,7 +116,11 @@ public record HealthFindings(Connectivity cluster, Health health, LongFunction<S
 
   private Optional<Finding> memberFinding(long member, HealthCause cause, String description) {
     String name = names.apply(member);
-    return Optional.of(cause.toFinding(name, name + " " + description));
+    boolean past =
+        member == cluster.self()
+            ? health.getRecovering()
+            : cluster.reportOf(member).getRecovering();
+    return Optional.of(cause.toFinding(name, (past ? PAST : "") + name + " " + description));
   }
 
   private Finding unreachableFinding(long voter) {

@@ -79,12 +79,15 @@ final class HealthHistory {
             STALL_DEADLINES_MAX * deadline);
   }
 
+  /// The duration counts only the time with symptoms. Otherwise the hold after a few spikes of jitter
+  /// would make the member look cut off for long enough to reach the logs and the conditions.
   private Finding withStartTimeAndDuration(Finding finding, long elapsedMillis) {
+    long symptomMillis = HealthFindings.isPast(finding) ? 0 : elapsedMillis;
     for (Finding earlier : findings) {
       if (FindingLog.hasSameCauseAndCulprit(earlier, finding)) {
         return finding.toBuilder()
             .setSinceUnixMillis(earlier.getSinceUnixMillis())
-            .setPendingMillis(earlier.getPendingMillis() + elapsedMillis)
+            .setPendingMillis(earlier.getPendingMillis() + symptomMillis)
             .build();
       }
     }
