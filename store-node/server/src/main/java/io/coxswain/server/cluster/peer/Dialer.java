@@ -1,6 +1,7 @@
 package io.coxswain.server.cluster.peer;
 
 import com.google.common.net.InetAddresses;
+import io.coxswain.server.base.platform.RetransmissionCap;
 import io.coxswain.server.base.platform.Sockets;
 import io.coxswain.server.base.tls.HandshakeReporter;
 import io.coxswain.server.base.tls.TlsContexts;
@@ -120,6 +121,7 @@ final class Dialer {
             new ChannelInitializer<Channel>() {
               @Override
               protected void initChannel(Channel socket) {
+                RetransmissionCap.addTo(socket);
                 if (Endpoint.isTls(address)) {
                   socket.pipeline().addLast(tlsHandler(socket, endpoint(address)));
                 }
@@ -149,6 +151,7 @@ final class Dialer {
       return NettyChannelBuilder.forTarget(PeerNameResolverProvider.grpcTarget(endpoint(address)))
           .channelFactory(() -> {
             Channel socket = tcp.newChannel();
+            RetransmissionCap.addTo(socket);
             socketListener.accept(socket);
             return socket;
           });

@@ -2,6 +2,7 @@ package io.coxswain.server.cluster.peer;
 
 import io.coxswain.server.base.grpc.GrpcConnection;
 import io.coxswain.server.base.grpc.NegotiationEvent;
+import io.coxswain.server.base.platform.RetransmissionCap;
 import io.coxswain.server.base.world.Network.Purpose;
 import io.coxswain.server.cluster.peer.http.Http1Pages;
 import io.coxswain.server.cluster.peer.http.Http2Pages;
@@ -54,6 +55,7 @@ final class FrameDetector extends ByteToMessageDecoder {
       return;
     }
     service.socketReads().observe(context.channel());
+    RetransmissionCap.addTo(context.channel());
     for (Purpose purpose : Purpose.values()) {
       if (first == Frames.preface(purpose)) {
         in.skipBytes(1);
