@@ -6,6 +6,7 @@ import io.coxswain.api.error.WireError;
 import io.coxswain.raft.HardState;
 import io.coxswain.raft.Ready;
 import io.coxswain.raft.RoleKind;
+import io.coxswain.server.cluster.timing.Deadlines;
 import io.coxswain.tempo.Profile;
 
 /// A snapshot of the consensus state for other threads, published atomically.
@@ -28,8 +29,19 @@ public record ConsensusView(
   /// one after which it gave up the last leader. A timeout below the standard profile's minimum
   /// counts as that minimum, so that a faster failover does not give clients `no leader` sooner.
   public boolean isLeaderlessFor(int timeouts, long nowNanos) {
-    long timeout =
-        Math.max(electionNanos, MILLISECONDS.toNanos(Profile.STANDARD.electionMillisMin()));
+    return isLeaderlessFor(
+        timeouts, MILLISECONDS.toNanos(Profile.STANDARD.electionMillisMin()), nowNanos);
+  }
+
+  /// Whether to close the streams that require a leader. As in etcd, that takes one election timeout
+  /// to give the leader up and three more. It ends a Go client's watch permanently, so tuning never
+  /// makes it happen sooner than on an etcd with defaults.
+  public boolean shouldCloseStreams(long nowNanos) {
+    return isLeaderlessFor(4, Deadlines.DEFAULT_ELECTION.toNanos(), nowNanos);
+  }
+
+  private boolean isLeaderlessFor(int timeouts, long timeoutNanosMin, long nowNanos) {
+    long timeout = Math.max(electionNanos, timeoutNanosMin);
     return leader == 0 && nowNanos - leaderSinceNanos + electionNanos >= timeouts * timeout;
   }
 

@@ -42,10 +42,6 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterMonitor.class);
   private static final long ROUND_NANOS = 500_000_000L;
 
-  /// Streams that require a leader are closed after this many election timeouts of its silence: one
-  /// to give it up and three more, as in etcd.
-  private static final int LEADERLESS_ELECTIONS = 4;
-
   /// The delay before warning that the feature level is too low for `--site`. A new cluster raises
   /// its level well within this time.
   private static final long LEVEL_WAIT_NANOS = 30_000_000_000L;
@@ -318,8 +314,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   }
 
   private void endStreamsIfLeaderlessOrFenced() {
-    boolean leaderless =
-        member.view().get().isLeaderlessFor(LEADERLESS_ELECTIONS, clock.nanoTime());
+    boolean leaderless = member.view().get().shouldCloseStreams(clock.nanoTime());
     if (leaderless || member.state().role() == ClusterRole.FENCED) {
       member.endStreamsThatRequireLeader().run();
     }

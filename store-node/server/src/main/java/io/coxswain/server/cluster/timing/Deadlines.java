@@ -42,8 +42,8 @@ public final class Deadlines {
   /// The fixed part of a timeout, which covers queues and disks. etcd uses the same value.
   private static final Duration HOST = Duration.ofSeconds(5);
 
-  /// etcd's default, which a client request gets even if the election timeout is shorter.
-  private static final Duration DEFAULT_ELECTION = Duration.ofSeconds(1);
+  /// etcd's default, which clients' requests and streams get even if the election timeout is shorter.
+  public static final Duration DEFAULT_ELECTION = Duration.ofSeconds(1);
 
   private static final Duration CONNECT_MIN = ROUND_TRIP_MAX.plusSeconds(1);
   private static final Duration SNAPSHOT_IDLE_MIN = Duration.ofSeconds(30);

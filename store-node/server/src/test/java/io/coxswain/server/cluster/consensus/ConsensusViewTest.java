@@ -21,4 +21,15 @@ class ConsensusViewTest {
     assertThat(view.isLeaderlessFor(timeouts, reportedMillis * MILLI - 1)).isFalse();
     assertThat(view.isLeaderlessFor(timeouts, reportedMillis * MILLI)).isTrue();
   }
+
+  @ParameterizedTest
+  @CsvSource({"160, 4000", "300, 4000", "1000, 4000", "5000, 20000"})
+  void streamsAreClosedNoSoonerThanOnADefaultEtcd(long electionMillis, long closedMillis) {
+    long election = electionMillis * MILLI;
+    ConsensusView view =
+        new ConsensusView(RoleKind.PRE_CANDIDATE, 2, 0, 0, election, 0, election, false);
+
+    assertThat(view.shouldCloseStreams(closedMillis * MILLI - 1)).isFalse();
+    assertThat(view.shouldCloseStreams(closedMillis * MILLI)).isTrue();
+  }
 }
