@@ -49,14 +49,14 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
   /// gRPC for Java keeps at most 1 MiB of a request for its retry.
   private static final int JAVA_RETRY_BYTES_MAX = 1_000_000;
 
-  /// How long the `no leader` error is delayed for a stream that can be redirected. With a short
-  /// election timeout, the error would otherwise close the stream before the health check marks
-  /// this member as sick.
+  /// How long the `no leader` error is delayed for a stream that can be redirected. The error ends
+  /// a watch permanently, and the stream may still move or see the leader return.
   private static final Duration NO_LEADER_DELAY = Duration.ofSeconds(3);
 
   /// The dependencies that all calls on this member share.
   record Shared(
       RedirectPolicy policy,
+      CompactionForecast compactions,
       MemberFacts facts,
       CallerLoop loops,
       Clock clock,
@@ -194,7 +194,7 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
     }
     WatchStream open = watchers;
     if (open != null && resumeRule.isPresent()) {
-      finishWatchStream(open, resumeRule.get());
+      finishWatchStream(open, resumeRule.get(), drain);
     } else if (!hasRequestedMessages() || tryWithdrawRequest(kind)) {
       abortAndRedirect(true);
     } else if (kind == CallKind.WAITING
@@ -219,10 +219,10 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
 
   /// Closes a watch stream if its client can resume all its watchers. Otherwise the stream stays,
   /// and the next check tries again.
-  private void finishWatchStream(WatchStream open, ResumeRule rule) {
+  private void finishWatchStream(WatchStream open, ResumeRule rule, Drain drain) {
     finishing = true;
     var _ =
-        open.finish(rule, shared.facts().health().getCompactedRevision())
+        open.finish(rule, compactedRevision(drain))
             .thenAcceptAsync(
                 closed -> {
                   finishing = closed;
@@ -242,7 +242,7 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
   CompletableFuture<Boolean> toleratesReset() {
     WatchStream open = watchers;
     if (open != null && resumeRule.isPresent()) {
-      return open.canResume(resumeRule.get(), shared.facts().health().getCompactedRevision());
+      return open.canResume(resumeRule.get(), compactedRevision(Drain.EVICTED));
     }
     return CompletableFuture.completedFuture(call.kind() != CallKind.WAITING);
   }
@@ -331,6 +331,12 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
       cause = sickness;
     }
     return sickness != Sickness.NONE;
+  }
+
+  private long compactedRevision(Drain drain) {
+    // An eviction can precede the health check that calls this member starved.
+    boolean starved = drain == Drain.EVICTED || shared.policy().isStarved();
+    return shared.compactions().compactedRevision(shared.facts().health(), starved, now());
   }
 
   private long now() {

@@ -60,6 +60,7 @@ public final class Redirects implements ServerInterceptor {
     this.shared =
         new RedirectedCall.Shared(
             new RedirectPolicy(facts, clock.nanoTime()),
+            new CompactionForecast(),
             facts,
             loops,
             clock,
@@ -94,6 +95,7 @@ public final class Redirects implements ServerInterceptor {
   public void tick(Consumer<Boolean> drainConnections) {
     shared.policy().tick(shared.clock().nanoTime());
     Health health = facts.health();
+    shared.compactions().update(health, shared.clock().nanoTime());
     Drain drain = enabled ? drains.tryStartDrain(health, shared.clock().nanoTime()) : Drain.NONE;
     if (health.getSickness() == Sickness.NONE) {
       long calls = redirected.getAndSet(0);
