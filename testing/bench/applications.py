@@ -22,7 +22,7 @@ import subprocess
 import sys
 import threading
 import time
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 
 import postgres
@@ -51,6 +51,7 @@ class Session:
     catch_up: int  # seconds
     interval_millis: int = 200
     password: str | None = None
+    prefix: Sequence[str] = ()  # runs a program on another host
     inputs: list[int] = dataclasses.field(default_factory=list)  # the file descriptor of a program's input, while it runs
 
     def variables(self) -> dict[str, str]:
@@ -91,7 +92,7 @@ Application = Callable[[Session], contextlib.AbstractContextManager[None]]
 def program(command: list[str], variables: Mapping[str, str], session: Session) -> Iterator[None]:
     errors = session.log.with_suffix(".err")
     with (session.log.open("w") as log, errors.open("w") as stderr,
-          subprocess.Popen([*command, f"{session.name}/", *session.urls], env={**session.variables(), **variables},
+          subprocess.Popen([*session.prefix, *command, f"{session.name}/", *session.urls], env={**session.variables(), **variables},
                            stdin=subprocess.PIPE, stdout=log, stderr=stderr) as process):
         try:
             wait_for(session.name, lambda: process.poll() is not None or ClientLog.read(session.log).puts)

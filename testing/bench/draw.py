@@ -85,10 +85,12 @@ class Draw:
     has_tls: bool
     has_password: bool
     clients: tuple[Client, ...]
+    shares_host: bool  # All clients have one address. Otherwise only proxies, Patroni and kube-apiserver do.
 
     def __str__(self) -> str:
+        options = {"tuned timeouts": self.is_tuned, "TLS": self.has_tls, "a password": self.has_password, "clients on one host": self.shares_host}
         traits = [f"{self.size} members", *(f"m{member} of the last release" for member in self.released), f"compactions {self.compactions}",
-                  *(trait for trait, holds in (("tuned timeouts", self.is_tuned), ("TLS", self.has_tls), ("a password", self.has_password)) if holds)]
+                  *(trait for trait, holds in options.items() if holds)]
         return "\n  ".join([f"Seed {self.seed}: {self.fault}", ", ".join(traits), *map(str, self.clients)])
 
 
@@ -135,4 +137,4 @@ def draw(seed: int) -> Draw:
     has_password = has_tls and chance.random() < 0.7 and heavy not in LIBRARIES_WITHOUT_LOGIN
     libraries = ["go-3.7", *(pick(chance, LIBRARIES) for _ in range(4)), *([heavy] if heavy else [])]
     clients = tuple(draw_client(chance, number, library, size, fault.episodes[0].members[0]) for number, library in enumerate(libraries))
-    return Draw(seed, fault, size, released, is_tuned, compactions, has_tls, has_password, clients)
+    return Draw(seed, fault, size, released, is_tuned, compactions, has_tls, has_password, clients, shares_host=chance.random() < 0.3)

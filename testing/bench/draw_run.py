@@ -45,8 +45,8 @@ class Programs:
 
 
 class DrawRun:
-    def __init__(self, draw: Draw, cluster: Cluster, programs: Programs, logs: pathlib.Path) -> None:
-        self.draw, self.cluster, self.programs, self.logs = draw, cluster, programs, logs
+    def __init__(self, draw: Draw, cluster: Cluster, switch: Switch, programs: Programs, logs: pathlib.Path) -> None:
+        self.draw, self.cluster, self.switch, self.programs, self.logs = draw, cluster, switch, programs, logs
         self.history = StoreHistory(logs / "stored.log")
         self.sessions: list[Session] = []
 
@@ -57,7 +57,7 @@ class DrawRun:
             proxy = parts.enter_context(readiness_proxy(self.cluster, members, self.logs / f"{client.name}-proxy.log")) if client.has_proxy else None
             urls = [proxy.url] if proxy else [member.client_url() for member in members]
             session = Session(client.name, self.cluster, members[0], urls, self.logs / f"{client.name}.log", client.deadline, CATCH_UP_SECONDS,
-                              INTERVAL_MILLIS, PASSWORD if self.draw.has_password else None)
+                              INTERVAL_MILLIS, PASSWORD if self.draw.has_password else None, () if self.draw.shares_host else self.switch.add_host()[1])
             self.sessions.append(session)
             session.log.touch()
             with self.programs.applications[client.library](session):
@@ -80,6 +80,7 @@ class DrawRun:
         with contextlib.ExitStack() as meanwhile:
             if self.draw.compactions == "throughout":
                 meanwhile.enter_context(repeated(self.compact_again))
+                time.sleep(2.5 * COMPACTION_INTERVAL_SECONDS)  # Like a real compactor, it has run before the fault.
             last = self.draw.fault.episodes[-1]
             for session in self.sessions:
                 timer = threading.Timer(min(FAULT_SECONDS / 2, last.start + last.seconds), session.put_rare_key)
@@ -136,9 +137,10 @@ def run_draw(draw: Draw, system: str, programs: Programs, logs: pathlib.Path, aw
     """`await_others` keeps the systems that run side by side in step, so that none starts its processes during another's fault."""
     launchers = [programs.launchers[RELEASE if system == OURS and number in draw.released else system] for number in range(draw.size)]
     flags = ["--bcrypt-cost=4", *(TUNED if draw.is_tuned and system != ETCD else [])]
-    with started(launchers, Switch(), logs, flags, draw.has_tls, draw.fault.kind == "slow-fsync") as cluster:
+    switch = Switch()
+    with started(launchers, switch, logs, flags, draw.has_tls, draw.fault.kind == "slow-fsync") as cluster:
         try:
-            return DrawRun(draw, cluster, programs, logs).measure(await_others)
+            return DrawRun(draw, cluster, switch, programs, logs).measure(await_others)
         finally:
             for member in cluster.members:
                 process(member).kill()  # A graceful stop would take seconds.

@@ -32,14 +32,18 @@ class Switch:
 
     def house(self, member):
         """Before its start. Namespace and cable are named by its address."""
-        member.host = host = f"10.0.0.{next(self.numbers)}"
-        member.prefix = ["nsenter", f"--net=/run/netns/{host}"]
+        member.host, member.prefix = self.add_host()
+
+    def add_host(self) -> tuple[str, list[str]]:
+        """Returns the address of a new host, and the prefix of the commands that run on it."""
+        host = f"10.0.0.{next(self.numbers)}"
         ip(f"netns add {host}")
         ip(f"link add {host} up type veth peer name eth0 netns {host}")
         ip(f"-n {host} address add {host}/24 dev eth0")
         ip(f"-n {host} link set eth0 up")
         ip(f"-n {host} link set lo up")
-        self.plug(member)
+        ip(f"link set {host} master switch")
+        return host, ["nsenter", f"--net=/run/netns/{host}"]
 
     @staticmethod
     def plug(member):
