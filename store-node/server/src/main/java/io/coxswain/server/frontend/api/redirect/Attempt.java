@@ -54,6 +54,11 @@ record Attempt(Call call, CallKind kind, int requestHash) {
       return client != ClientKind.GO || kind == CallKind.STREAMED_READ;
     }
 
+    /// Patroni tries all its members, and a stream is reopened.
+    boolean isLostIfRejectedTwice() {
+      return isRetriedOnce() && client != ClientKind.PATRONI && !kind.isStream();
+    }
+
     boolean hasDeadline() {
       return timeoutNanos != 0;
     }

@@ -68,6 +68,7 @@ final class RedirectPolicy {
 
   private final MemberFacts facts;
   private final RecoveryWindow recovery;
+  private final PartitionPatience partition;
   private final SequencedMap<String, Connection> connections = new LinkedHashMap<>();
 
   /// The connections that the last drain has closed, for as long as their retries can arrive.
@@ -106,11 +107,13 @@ final class RedirectPolicy {
   RedirectPolicy(MemberFacts facts, long nowNanos) {
     this.facts = facts;
     this.recovery = new RecoveryWindow(facts, nowNanos);
+    this.partition = new PartitionPatience(facts, nowNanos);
   }
 
   /// Call it several times a second.
   synchronized void tick(long nowNanos) {
     recovery.updateFromHealth(nowNanos);
+    partition.tick(nowNanos);
     if (isSick()) {
       connections.values().forEach(connection -> connection.rejected.forgetOld(nowNanos));
     } else {
@@ -132,11 +135,14 @@ final class RedirectPolicy {
     Health health = facts.health();
     // Of several stalled members, one may still refuse calls: the one with the lowest ID.
     return health.getSickIdsCount() > 0
-        && call.isRetriedOnce()
-        && call.client() != ClientKind.PATRONI
-        && !call.kind().isStream()
+        && call.isLostIfRejectedTwice()
         && (!health.getStalled()
             || health.getSickIdsList().stream().anyMatch(id -> id < facts.memberId()));
+  }
+
+  /// Whether a call that is to be rejected waits longer first.
+  boolean shouldHold(Attempt.Call call, long nowNanos) {
+    return partition.holds(call, nowNanos);
   }
 
   /// Whether a rejection can lead this client to a member that serves the call.
@@ -295,7 +301,7 @@ final class RedirectPolicy {
     if (isEndedByDrain(call.client(), kind, drain)) {
       return true;
     }
-    if (!canRedirect(call, kind, nowNanos)) {
+    if (!canRedirect(call, kind, nowNanos) || shouldHold(call, nowNanos)) {
       return false;
     }
     boolean stalled = facts.health().getStalled();

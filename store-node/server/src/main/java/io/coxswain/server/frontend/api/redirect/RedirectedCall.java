@@ -162,10 +162,12 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
   }
 
   private void rejectOrServe() {
-    if (checkAndRecordSickness() && fitsRetryBuffer()) {
-      abortAndRedirect(true);
-    } else {
+    if (!checkAndRecordSickness() || !fitsRetryBuffer()) {
       startHandler();
+    } else if (!hasEnded() && shared.policy().shouldHold(call, now())) {
+      rejectAfter(RedirectPolicy.STALLED_DELAY);
+    } else {
+      abortAndRedirect(true);
     }
   }
 

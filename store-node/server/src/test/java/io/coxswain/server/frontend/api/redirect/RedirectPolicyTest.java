@@ -110,6 +110,36 @@ class RedirectPolicyTest {
     assertThat(decide(watchWithPassword())).isEqualTo(REJECT_SLOWLY);
   }
 
+  @ParameterizedTest(name = "{0} {1}, {2} ms after the partition began, with a timeout of {3} ms")
+  @CsvSource({
+    "GO,      STREAMED_READ, 0,    0,     3500",
+    "JAVA,    WRITE,         0,    30000, 3500",
+    "JAVA,    READ,          0,    3000,  1000",
+    "JAVA,    READ,          5000, 0,     2000",
+    "JAVA,    READ,          8000, 0,     0",
+    "JAVA,    KEEP_ALIVE,    0,    0,     0",
+    "GO,      READ,          0,    0,     0",
+    "PATRONI, WRITE,         0,    0,     0",
+  })
+  void aCallWithOneRetryWaitsOutAShortPartition(
+      ClientKind client, CallKind kind, long arrivalMillis, long timeoutMillis, long heldMillis) {
+    slowDown(Sickness.NONE);
+    policy.tick(now);
+    isolate();
+    now += Duration.ofMillis(arrivalMillis).toNanos();
+    long timeout = Duration.ofMillis(timeoutMillis).toNanos();
+    Attempt.Call call =
+        new Attempt.Call(client, kind, false, false, CallOrigin.INTERNAL, now, timeout);
+
+    while (policy.shouldHold(call, now)) {
+      assertThat(aborts(call.toAttempt(1), SERVE, Duration.ofMinutes(1), Drain.NONE)).isFalse();
+      now += Duration.ofMillis(250).toNanos();
+      policy.tick(now);
+    }
+
+    assertThat(Duration.ofNanos(now - call.arrivalNanos())).hasMillis(heldMillis);
+  }
+
   @Test
   void aStalledMemberEndsAWatchThatNeedsALogin() {
     assertThat(aborts(watchWithPassword(), SERVE, Duration.ZERO, Drain.NONE)).isTrue();
@@ -253,7 +283,7 @@ class RedirectPolicyTest {
   @Test
   void javaCallsKeepWaitingIfAStartingMemberIsSickAgainAfterOneGoodCheck() {
     policy = new RedirectPolicy(member, now);
-    Health starting = member.health;
+    Health starting = member.health.toBuilder().setSickness(Sickness.LEADER_UNREACHABLE).build();
     slowDown(Sickness.NONE);
     policy.tick(now);
     member.health = starting;
