@@ -43,12 +43,24 @@ class Deficit:
     against: str
 
 
+def is_limited(draw: Draw, kind: str, strength_max: int) -> bool:
+    return draw.fault.kind == kind and (draw.fault.strength or 0) <= strength_max
+
+
+def depends_on_victims(draw: Draw, name: str) -> bool:
+    """Whether the fault afflicts a quorum, or all endpoints of the client."""
+    victims = set(draw.fault.episodes[0].members)
+    return len(victims) > draw.size // 2 or any(client.name == name and set(client.members) <= victims for client in draw.clients)
+
+
 # The reason for each intended loss, and the deficits that it covers.
 INTENDED: dict[str, Callable[[Draw, Deficit], bool]] = {
     "a quiet watcher that did not ask for progress may stay on a sick member, as on etcd":
         lambda _, deficit: deficit.measure == QUIET_WATCH_LAG and deficit.against == RELEASE,
-    "a JVM cannot work with 1 % of a core":
-        lambda draw, deficit: (draw.fault.kind, draw.fault.strength) == ("cpu-quota", 1) and deficit.against == ETCD,
+    "a young JVM needs several times etcd's CPU for these clients":
+        lambda draw, deficit: is_limited(draw, "cpu-quota", 5) and deficit.against == ETCD,
+    "the writes alone fill this link, and health reports and probes take a part of it":
+        lambda draw, deficit: is_limited(draw, "thin-link", 256) and depends_on_victims(draw, deficit.client) and deficit.against == ETCD,
     "members of the last release keep its losses against etcd":
         lambda draw, deficit: bool(draw.released) and deficit.against == ETCD,
 }

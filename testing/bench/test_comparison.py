@@ -20,7 +20,7 @@ from comparison import (
     next_systems,
     with_total,
 )
-from draw import Episode, Fault, draw
+from draw import Client, Episode, Fault, draw
 
 CUT = Fault("cut", None, "steady", (Episode(0, 20, (1,)),), None)
 DRAW = dataclasses.replace(draw(1), fault=CUT, released=())
@@ -107,11 +107,15 @@ class VerdictTest(unittest.TestCase):
     def test_one_write_may_be_under_way_when_a_disk_hangs(self):
         self.assertEqual([is_worse(EARLY_REPEATS, Value(ours), Value(0)) for ours in (1, 2)], [False, True])
 
-    def test_a_mixed_cluster_and_the_smallest_quota_lose_only_against_the_release(self):
-        def with_quota(percent):
-            return dataclasses.replace(DRAW, fault=dataclasses.replace(CUT, kind="cpu-quota", strength=percent))
+    def test_a_mixed_cluster_and_the_tightest_limits_lose_only_against_the_release(self):
+        def limited(kind, strength, victims=(1,), endpoints=(1,)):
+            fault = Fault(kind, strength, "steady", (Episode(0, 20, victims),), None)
+            return dataclasses.replace(DRAW, size=3, fault=fault, clients=(Client("client", "node", endpoints, False, 3),))
         runs = 2 * [run(ours=1, etcd=0, release=0)]
-        for drawn, rivals in ((dataclasses.replace(DRAW, released=(0,)), [RELEASE]), (with_quota(1), [RELEASE]), (with_quota(3), [ETCD, RELEASE])):
+        for drawn, rivals in ((dataclasses.replace(DRAW, released=(0,)), [RELEASE]),
+                              (limited("cpu-quota", 5), [RELEASE]), (limited("cpu-quota", 10), [ETCD, RELEASE]),
+                              (limited("thin-link", 256), [RELEASE]), (limited("thin-link", 1000), [ETCD, RELEASE]),
+                              (limited("thin-link", 256, endpoints=(1, 0)), [ETCD, RELEASE]), (limited("thin-link", 256, (1, 2), (0,)), [RELEASE])):
             self.assertEqual([loss.against for loss in losses(drawn, runs)], rivals)
 
 
