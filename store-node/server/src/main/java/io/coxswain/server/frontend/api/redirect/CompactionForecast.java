@@ -37,9 +37,9 @@ final class CompactionForecast {
   synchronized long compactedRevision(Health health, boolean starved, long nowNanos) {
     update(health, nowNanos);
     long delayNanos = starved ? STARVED_DELAY_NANOS : DELAY_NANOS;
-    if (intervalNanos == 0 || contactNanos - compactedNanos > intervalNanos + delayNanos) {
+    if (intervalNanos <= 0 || contactNanos - compactedNanos > intervalNanos + delayNanos) {
       return revision;
     }
-    return revision + step * ((nowNanos + delayNanos - compactedNanos) / intervalNanos);
+    return revision + step * Math.max(0, (nowNanos + delayNanos - compactedNanos) / intervalNanos);
   }
 }
