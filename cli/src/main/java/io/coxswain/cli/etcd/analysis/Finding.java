@@ -51,8 +51,10 @@ record Finding(
     return new Finding(cause, culprit, severity, evidence, other, lines, effects);
   }
 
+  /// Adds `effect`, and the findings that it explains.
   Finding withEffect(Finding effect) {
-    List<Finding> all = Stream.concat(effects.stream(), Stream.of(effect)).toList();
+    List<Finding> all =
+        Stream.of(effects, List.of(effect), effect.effects).flatMap(List::stream).toList();
     return new Finding(cause, culprit, severity, evidence, remedy, lines, all);
   }
 

@@ -33,7 +33,14 @@ final class LeaderRule {
 
   private static final int LATELY_SECONDS = 3600;
 
+  private static final String ALONE_WITHOUT_LEADER = "it has no leader, while others have one";
+
   private LeaderRule() {}
+
+  /// Whether a member counts as cut off only because it has no leader.
+  static boolean isOnlyLeaderless(Finding finding) {
+    return finding.evidence().equals(ALONE_WITHOUT_LEADER);
+  }
 
   static boolean showsQuorum(LogEvent event) {
     return event.kind() == Kind.ELECTED || event.kind() == Kind.SERVING;
@@ -81,9 +88,7 @@ final class LeaderRule {
     List<Finding> findings = new ArrayList<>();
     for (Member member : responding(cluster)) {
       if (!hasLeader(member)) {
-        findings.add(
-            Cause.MEMBER_CUT_OFF.of(
-                member.name(), true, "it has no leader, while others have one"));
+        findings.add(Cause.MEMBER_CUT_OFF.of(member.name(), true, ALONE_WITHOUT_LEADER));
       }
     }
     List<Member> leaderless =

@@ -64,12 +64,29 @@ final class Story {
                 .findFirst()
                 .ifPresentOrElse(
                     i -> roots.set(i, roots.get(i).withEffect(finding)), () -> roots.add(finding)));
+    roots.stream().filter(LeaderRule::isOnlyLeaderless).toList().forEach(one -> demote(one, roots));
     // An election or two in a log are worth a mention only as an effect.
     roots.removeIf(one ->
         one.cause() == Cause.FREQUENT_ELECTIONS
             && one.severity() == Finding.Severity.MINOR
             && !one.lines().isEmpty());
     return roots;
+  }
+
+  /// Any harmful fault of a member or its links can leave it without a leader.
+  private static void demote(Finding leaderless, List<Finding> roots) {
+    for (int i = 0; i < roots.size(); i++) {
+      Finding cause = roots.get(i);
+      if (!cause.equals(leaderless)
+          && cause.harmful()
+          && cause.members().contains(leaderless.culprit())
+          && !SYMPTOMS.contains(cause.cause())
+          && !WITHOUT_DELAY.contains(cause.cause())) {
+        roots.set(i, cause.withEffect(leaderless));
+        roots.remove(leaderless);
+        return;
+      }
+    }
   }
 
   /// The order has put `cause` first, so a warning never explains a harmful finding.
