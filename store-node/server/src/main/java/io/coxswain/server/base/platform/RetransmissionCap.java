@@ -15,11 +15,10 @@ import java.util.concurrent.TimeUnit;
 /// The limit follows the round-trip time, because a lower one would retransmit segments that are
 /// merely delayed. Linux offers it from 6.15 on. On other systems this handler does nothing.
 public final class RetransmissionCap extends ChannelInboundHandlerAdapter {
-  private static final int SOL_TCP = 6;
   private static final int TCP_RTO_MAX_MS = 44;
 
   static final IntegerUnixChannelOption OPTION =
-      new IntegerUnixChannelOption("coxswain.TCP_RTO_MAX_MS", SOL_TCP, TCP_RTO_MAX_MS);
+      new IntegerUnixChannelOption("coxswain.TCP_RTO_MAX_MS", TcpInfo.SOL_TCP, TCP_RTO_MAX_MS);
 
   /// The range that the kernel accepts.
   private static final int MILLIS_MIN = 1000;

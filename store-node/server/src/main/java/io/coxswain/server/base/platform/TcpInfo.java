@@ -31,7 +31,8 @@ public record TcpInfo(
   /// The placeholder for a connection without statistics.
   public static final TcpInfo NONE = new TcpInfo(0, 0, 0, 0, false, 0, 0, 0);
 
-  private static final int SOL_TCP = 6;
+  static final int SOL_TCP = 6;
+
   private static final int TCP_INFO = 11;
 
   // Field offsets in tcp_info. Netty's EpollTcpInfo lacks the last field, added in Linux 4.19.

@@ -110,10 +110,8 @@ final class RejectedAttempts {
     // Without a deadline, a new call can be mistaken for the retry. The real one must be served
     // too.
     boolean mayReturnAgain =
-        attempt.call().isRetriedOnce()
+        attempt.call().isLostIfRejectedTwice()
             && !attempt.call().hasDeadline()
-            && attempt.call().client() != ClientKind.PATRONI
-            && !attempt.kind().isStream()
             && !offer.hasOtherEndpoint(nowNanos);
     if (!mayReturnAgain) {
       rejections.remove(rejection);
@@ -149,7 +147,7 @@ final class RejectedAttempts {
       return rejection.attempt.call().timeoutNanos() - call.timeoutNanos()
           >= Math.min(rejection.heldNanos(), 2 * TIMEOUT_ERROR_NANOS) - TIMEOUT_ERROR_NANOS;
     }
-    if (!call.isRetriedOnce() || call.client() == ClientKind.PATRONI || attempt.kind().isStream()) {
+    if (!call.isLostIfRejectedTwice()) {
       return true;
     }
     // A late call may be new or a retry. In doubt it is served, unless jetcd would repeat it
