@@ -58,7 +58,8 @@ class Figures:
 
     sent: collections.Counter[str]  # requests by kind
     failed: collections.Counter[str]
-    last_failure: float | None  # from the fault to the start of the last failed request
+    last_failure: float | None  # from the fault to the start of the last failed put or plain read
+    last_failed_stream: float | None  # the same for RangeStream
     watch_lag: float | None  # the longest from a put's response to its event
     quiet_watch_lag: float | None  # the same for quiet watches, which may stay on a sick member
     ended_watches: int
@@ -147,7 +148,8 @@ class ClientLog:
         return Figures(
             sent=collections.Counter(request.kind for request in during),
             failed=collections.Counter(request.kind for request in failed),
-            last_failure=failed[-1].start - start if failed else None,
+            last_failure=max((request.start - start for request in failed if request.kind != "stream"), default=None),
+            last_failed_stream=max((request.start - start for request in failed if request.kind == "stream"), default=None),
             watch_lag=longest_lag(False),
             quiet_watch_lag=longest_lag(True),
             ended_watches=len(self.ended),

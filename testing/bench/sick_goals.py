@@ -11,6 +11,7 @@ from typing import NamedTuple
 from client_log import Figures
 
 GOAL_SECONDS = 30  # The goals for the share of failed requests assume a fault of this length.
+HOLD_SECONDS = 7  # For this long, a cut-off member holds a RangeStream before it rejects it. The only retry can then pick it again.
 HEADER = ("System", "Fault", "Client", "Failed puts, %", "Failed reads, %", "Failed RangeStreams, %", "Last failure, s", "Limit, s", "Watch lag, s",
           "Quiet watch lag, s", "Ended watches", "Gaps", "Duplicates", "Lost leases", "Terms", "Found, s", "Diagnosed, s")
 
@@ -57,6 +58,7 @@ def row_goals(row: Row, rows: Sequence[Row]) -> Iterator[Goal]:
             yield Goal("% of failed requests", row.failed_percent(), 5, 20)
         # One late failure may come from the machine, so the bound is on the time until the client works.
         yield Goal("seconds until the last failed request", seen.last_failure or 0, row.limit, math.inf)
+        yield Goal("seconds until the last failed RangeStream", seen.last_failed_stream or 0, row.limit + HOLD_SECONDS, math.inf)
         yield Goal("seconds until the client worked", row.recovered or 0, math.inf, row.seconds + 30)
         yield Goal("seconds of watch lag", seen.watch_lag or 0, 5, 30)
         yield Goal("ended or silent watches", seen.ended_watches + seen.silent_watches, 0, 0)
