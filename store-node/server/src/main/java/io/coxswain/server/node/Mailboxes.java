@@ -37,31 +37,21 @@ public record Mailboxes(
 
   private static final Lanes.Bounds SMALL_BOUNDS = new Lanes.Bounds(32, 4, 32);
 
-  /// Creates small mailboxes for a warm-up member. Mailboxes preallocate their capacity, and the
-  /// normal ones take 5 MiB.
-  static Mailboxes withSmallCapacity(Lanes lanes) {
-    return of(lanes, new Lanes.Bounds(1024, 1024, BOUNDS.turnMax()));
-  }
-
   public static Mailboxes of(Lanes lanes) {
-    return of(lanes, BOUNDS);
-  }
-
-  private static Mailboxes of(Lanes lanes, Lanes.Bounds bounds) {
     return new Mailboxes(
-        lanes.createMailbox("lessor", bounds),
+        lanes.createMailbox("lessor", BOUNDS),
         lanes.createMailbox("leader-calls", SMALL_BOUNDS),
-        lanes.createMailbox("watch", bounds),
-        lanes.createMailbox("wal", bounds),
-        lanes.createMailbox("flusher", bounds),
-        lanes.createMailbox("compactor", bounds),
-        lanes.createMailbox("disk-space", bounds),
-        lanes.createMailbox("corruption", bounds),
-        lanes.createMailbox("monitor", bounds),
-        lanes.createMailbox("applier", bounds),
+        lanes.createMailbox("watch", BOUNDS),
+        lanes.createMailbox("wal", BOUNDS),
+        lanes.createMailbox("flusher", BOUNDS),
+        lanes.createMailbox("compactor", BOUNDS),
+        lanes.createMailbox("disk-space", BOUNDS),
+        lanes.createMailbox("corruption", BOUNDS),
+        lanes.createMailbox("monitor", BOUNDS),
+        lanes.createMailbox("applier", BOUNDS),
         lanes.createMailbox("pauses", SMALL_BOUNDS),
         lanes.createMailbox("tuner", SMALL_BOUNDS),
         lanes.createMailbox("health", SMALL_BOUNDS),
-        lanes.createMailbox("consensus", bounds));
+        lanes.createMailbox("consensus", BOUNDS));
   }
 }

@@ -199,8 +199,7 @@ public final class StoreNode {
     Runnable onServing = network.offerTunnels(transport, dataDir);
     plan = new RemotePeers(transport, waiting::report).awaitAdmission(plan, config.name());
 
-    Mailboxes mailboxes =
-        world.scratch() ? Mailboxes.withSmallCapacity(world.lanes()) : Mailboxes.of(world.lanes());
+    Mailboxes mailboxes = Mailboxes.of(world.lanes());
     DamagedSnapshots damage = watchForDamage(world, mailboxes, peerRequests);
     PeerClient peers =
         new PeerClient(
