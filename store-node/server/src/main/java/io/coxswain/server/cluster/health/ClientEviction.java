@@ -5,15 +5,15 @@ import io.coxswain.api.telemetry.Health.Sickness;
 import io.coxswain.api.telemetry.HealthReport;
 import io.coxswain.diagnosis.health.Connectivity;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/// Decides which client hosts a starved member disconnects (decision 091). Confined to the
-/// [HealthMonitor]'s lane.
+/// Decides which client hosts a starved member disconnects (decision 091). Any thread may call
+/// [#update]; the other methods are confined to the [HealthMonitor]'s lane.
 ///
 /// Rejecting a call costs almost as much CPU as serving it, so a starved member cannot offer each
 /// call another member. It learns from the other members which clients are connected to them too.
@@ -29,7 +29,7 @@ final class ClientEviction {
   private final Supplier<ClientConnections> clients;
 
   /// The last report of each other voter. A starved member reads new ones late.
-  private final Map<Long, HealthReport> reports = new HashMap<>();
+  private final Map<Long, HealthReport> reports = new ConcurrentHashMap<>();
 
   private Set<String> evicted = Set.of();
   private Map<String, Integer> counts = Map.of();
@@ -67,19 +67,11 @@ final class ClientEviction {
 
   /// @param loopsStuck whether the client event loops are too far behind to close a connection
   ///     gracefully
-  void update(boolean starved, boolean loopsStuck) {
+  synchronized void update(boolean starved, boolean loopsStuck) {
     Set<String> before = evicted;
     evicted = starved ? hostsToEvict() : Set.of();
     if (!before.isEmpty() || !evicted.isEmpty()) {
       clients.get().evict(evicted, loopsStuck);
-    }
-  }
-
-  /// Resets the clients of a member whose loops are stuck, if the next health check will call the
-  /// member starved. Otherwise that check would let the clients return, only to be reset again.
-  void resetBeforeCheck(Connectivity cluster, int pausedPercent) {
-    if (cluster.isPausedFarMoreThanQuorum(pausedPercent)) {
-      update(true, true);
     }
   }
 

@@ -46,6 +46,7 @@ public final class HealthMonitor implements Lane<RaftStatus> {
   private final Clock clock;
   private final StarvationMeter starvation;
   private final ClientEviction eviction;
+  private final StarvationWatchdog watchdog;
   private final HealthObserver observer;
   private final HealthHistory history;
   private final HealthLeaderTransfers moves;
@@ -86,6 +87,9 @@ public final class HealthMonitor implements Lane<RaftStatus> {
         new StarvationMeter(
             member.pauses()::pausedNanos, () -> member.clients().get().probeLoops(), clock);
     this.eviction = new ClientEviction(member.clients());
+    this.watchdog =
+        new StarvationWatchdog(
+            starvation, eviction, () -> cluster, member.deadlines()::progressTimeout, clock);
     this.observer = new HealthObserver(member, starvation, clock);
     this.history =
         new HealthHistory(
@@ -94,6 +98,7 @@ public final class HealthMonitor implements Lane<RaftStatus> {
     this.moves = new HealthLeaderTransfers(member.consensus());
     this.checkedNanos = clock.nanoTime();
     this.dueNanos = checkedNanos + intervalNanos();
+    member.pauses().setWakeUpListener(watchdog);
   }
 
   /// The result of the last check. Thread-safe.
@@ -132,7 +137,6 @@ public final class HealthMonitor implements Lane<RaftStatus> {
       check();
       return;
     }
-    evictIfLoopsAreStuck();
     dueNanos = clock.nanoTime() + intervalNanos();
     CompletableFuture<RaftStatus> response = new CompletableFuture<>();
     var _ = response.thenAccept(mailbox::offer);
@@ -146,19 +150,11 @@ public final class HealthMonitor implements Lane<RaftStatus> {
     check();
   }
 
-  /// A starved member waits long for the Raft status and the check, and its clients cannot.
-  private void evictIfLoopsAreStuck() {
-    starvation.sample(member.deadlines().progressTimeout());
-    if (starvation.isStarved() && starvation.areLoopsStuck()) {
-      eviction.resetBeforeCheck(cluster, starvation.pausedPercent());
-    }
-  }
-
   private void check() {
     long now = clock.nanoTime();
     long interval = intervalNanos();
     boolean paused = now - checkedNanos > interval * CHECKS_PER_DEADLINE / 2;
-    starvation.update(now - checkedNanos - interval, member.deadlines().progressTimeout());
+    starvation.recordCheck(member.deadlines().progressTimeout());
     runningNanos += paused ? interval : now - checkedNanos;
     checkedNanos = now;
     dueNanos = now + interval;
@@ -169,7 +165,9 @@ public final class HealthMonitor implements Lane<RaftStatus> {
     Health verdict = HealthRule.evaluate(observation);
     eviction.recordReports(observation.cluster());
     eviction.update(
-        verdict.getSickness() == Sickness.STARVED || before.getSickness() == Sickness.STARVED,
+        verdict.getSickness() == Sickness.STARVED
+            || before.getSickness() == Sickness.STARVED
+            || watchdog.expectsStarvedVerdict(),
         starvation.areLoopsStuck());
     Health after = history.updateAndAnnotate(verdict, observation, nowMillis);
     health = after;

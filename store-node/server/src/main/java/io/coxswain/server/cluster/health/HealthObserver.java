@@ -63,7 +63,7 @@ final class HealthObserver {
             .setSickness(before.getRecovering() ? Health.Sickness.NONE : before.getSickness())
             .setRecovering(before.getRecovering())
             .setCompactedRevision(compactedRevision.getAsLong())
-            .setPausedPercent(starvation.pausedPercent())
+            .setPausedPercent(starvation.pausedPercent(deadlines.progressTimeout()))
             .setDisk(diskSpace.get())
             .setCommitStalled(
                 commit.update(proposed, status.commit(), nowMillis).stallMillis() >= 2 * deadline);

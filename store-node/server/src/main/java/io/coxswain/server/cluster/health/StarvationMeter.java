@@ -2,13 +2,15 @@ package io.coxswain.server.cluster.health;
 
 import io.coxswain.server.base.world.Clock;
 import java.time.Duration;
-import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongBinaryOperator;
 import java.util.function.Supplier;
 
 /// Detects that this process runs too little to answer its clients in time. It uses the real clock,
-/// whereas the other health measurements leave out pauses. Confined to the [HealthMonitor]'s lane.
+/// whereas the other health measurements leave out pauses. The health lane calls [#recordCheck], the
+/// [StarvationWatchdog] calls [#sample], and neither waits for the other.
 ///
 /// Starvation needs two signs: the process is paused for most of the time, and work waits for a
 /// progress deadline, or repeatedly for half of one. A throttled member that keeps up shows only the
@@ -27,14 +29,17 @@ final class StarvationMeter {
   private final LongBinaryOperator pausedNanos;
   private final Supplier<CompletableFuture<?>> clientLoopProbe;
   private final Clock clock;
-  private final ArrayDeque<Long> slowChecks = new ArrayDeque<>();
-  private CompletableFuture<?> probe = CompletableFuture.completedFuture(null);
-  private long probeStartNanos;
-  private int pausedPercent;
-  private boolean starved;
+  private final Queue<SlowCheck> slowChecks = new ConcurrentLinkedQueue<>();
+  private volatile long checkedNanos;
+  private volatile CompletableFuture<?> probe = CompletableFuture.completedFuture(null);
+  private volatile long probeStartNanos;
+  private volatile boolean starved;
+  private volatile boolean loopsStuck;
   private boolean probeFoundPending;
   private long stuckAtNanos;
-  private boolean loopsStuck;
+
+  /// @param lateNanos 0 if the check was on time, and only the client event loops were slow
+  private record SlowCheck(long atNanos, long lateNanos) {}
 
   /// @param pausedNanos how long the process was paused between two times
   /// @param clientLoopProbe returns a future that completes when every client event loop has run a
@@ -44,26 +49,43 @@ final class StarvationMeter {
     this.pausedNanos = pausedNanos;
     this.clientLoopProbe = clientLoopProbe;
     this.clock = clock;
+    this.checkedNanos = clock.nanoTime();
   }
 
-  /// Takes the measurements of one health check.
-  ///
-  /// @param lateNanos how late this check is
-  void update(long lateNanos, Duration deadline) {
+  void recordCheck(Duration deadline) {
     long now = clock.nanoTime();
-    long probeNanos = probe.isDone() ? 0 : now - probeStartNanos;
-    if (Math.max(lateNanos, probeNanos) >= deadline.toNanos() / 2) {
-      slowChecks.add(now);
+    long lateNanos = longDelayOfCheck(now, deadline);
+    if (lateNanos > 0 || (!probe.isDone() && now - probeStartNanos >= deadline.toNanos() / 2)) {
+      slowChecks.add(new SlowCheck(now, lateNanos));
     }
-    slowChecks.removeIf(check -> now - check > SLOW_WINDOW_DEADLINES * deadline.toNanos());
-    sample(deadline);
+    checkedNanos = now;
   }
 
-  /// Measures the pauses and the client event loops. It is cheap, and may be called between checks.
-  void sample(Duration deadline) {
+  /// How late the next check is, or 0 if that is less than half a deadline.
+  private long longDelayOfCheck(long nowNanos, Duration deadline) {
+    long late = nowNanos - checkedNanos - deadline.toNanos() / HealthMonitor.CHECKS_PER_DEADLINE;
+    return late >= deadline.toNanos() / 2 ? late : 0;
+  }
+
+  /// The share of the last two deadlines in which the process was paused or a check was long
+  /// overdue, whichever is higher. A CPU quota throttles each CPU separately, so the thread that
+  /// measures the pauses can run while the busy threads wait on another CPU.
+  int pausedPercent(Duration deadline) {
     long now = clock.nanoTime();
     long window = PAUSE_WINDOW_DEADLINES * deadline.toNanos();
-    pausedPercent = Math.clamp(100 * pausedNanos.applyAsLong(now - window, now) / window, 0, 100);
+    long overdue = longDelayOfCheck(now, deadline);
+    for (SlowCheck check : slowChecks) {
+      overdue += Math.clamp(check.atNanos - (now - window), 0, check.lateNanos);
+    }
+    long paused = Math.max(overdue, pausedNanos.applyAsLong(now - window, now));
+    return Math.clamp(100 * paused / window, 0, 100);
+  }
+
+  /// Probes the client event loops, and decides whether the process is starved.
+  void sample(Duration deadline) {
+    long now = clock.nanoTime();
+    slowChecks.removeIf(check -> now - check.atNanos > SLOW_WINDOW_DEADLINES * deadline.toNanos());
+    int pausedPercent = pausedPercent(deadline);
 
     if (probe.isDone()) {
       loopsStuck = false;
@@ -89,10 +111,6 @@ final class StarvationMeter {
   /// Whether a client event loop has not finished a round, although this process has been running.
   boolean areLoopsStuck() {
     return loopsStuck;
-  }
-
-  int pausedPercent() {
-    return pausedPercent;
   }
 
   boolean isStarved() {

@@ -37,6 +37,7 @@ public final class PauseMonitor implements Lane<Void> {
   private final RunQueueMeter runQueue;
   private final AtomicLong longestNanos = new AtomicLong();
 
+  private volatile Runnable listener = () -> {};
   private volatile long wakeAtNanos;
   private long periodNanos = PERIOD_NANOS;
   private long meanLateNanos;
@@ -60,6 +61,12 @@ public final class PauseMonitor implements Lane<Void> {
   @Override
   public void onDeadline() {
     recordWakeUp();
+    listener.run();
+  }
+
+  /// Sets a task that runs after each wake-up. It must not block. Thread-safe.
+  public void setWakeUpListener(Runnable task) {
+    listener = task;
   }
 
   @Override

@@ -6,6 +6,8 @@ import io.coxswain.api.telemetry.ClientHost;
 import io.coxswain.api.telemetry.Health.Sickness;
 import io.coxswain.api.telemetry.HealthReport;
 import io.coxswain.diagnosis.health.Connectivity;
+import io.coxswain.server.base.world.FakeClock;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,22 +72,35 @@ class ClientEvictionTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, true", "70, false"})
-  void stuckLoopsResetClientsOnlyIfAQuorumIsNotStarved(int pausedPercentOfThird, boolean expected) {
+  @CsvSource({
+    "every thread waits,            95,  0, false, true",
+    "only the busy threads wait,     0,  0, false, true",
+    "a quorum is starved,           95, 70, false, false",
+    "only the health lane is stuck,  0,  0, true,  false",
+  })
+  void theWatchdogEvictsWithoutAHealthCheck(
+      String situation, int pausedPercent, int ofThird, boolean loopsRun, boolean expected) {
     connections.put(HOST, 1);
     Connectivity cluster =
-        new Connectivity(
-            1,
-            List.of(1L, 2L, 3L),
-            Map.of(
-                2L, report(1).toBuilder().setPausedPercent(0).build(),
-                3L, report(1).toBuilder().setPausedPercent(pausedPercentOfThird).build()),
-            Set.of());
+        cluster(
+            report(1).toBuilder().setPausedPercent(0).build(),
+            report(1).toBuilder().setPausedPercent(ofThird).build());
     eviction.recordReports(cluster);
+    FakeClock clock = new FakeClock();
+    StarvationMeter meter =
+        new StarvationMeter(
+            (from, to) -> (to - from) * pausedPercent / 100,
+            () -> loopsRun ? CompletableFuture.completedFuture(null) : new CompletableFuture<>(),
+            clock);
+    Runnable watchdog =
+        new StarvationWatchdog(meter, eviction, () -> cluster, () -> Duration.ofSeconds(6), clock);
 
-    eviction.resetBeforeCheck(cluster, 90);
+    for (int second = 0; second < 10; second++) {
+      clock.advanceSeconds(1);
+      watchdog.run();
+    }
 
-    assertThat(evicted.contains(HOST)).isEqualTo(expected);
+    assertThat(evicted.contains(HOST)).as(situation).isEqualTo(expected);
   }
 
   @Test

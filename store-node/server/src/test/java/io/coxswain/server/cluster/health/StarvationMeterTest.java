@@ -25,10 +25,15 @@ class StarvationMeterTest {
 
   private boolean isStarvedAfter(int checks) {
     for (int i = 0; i < checks; i++) {
-      clock.advanceSeconds(1);
-      meter.update(0, DEADLINE);
+      checkAfter(1);
     }
     return meter.isStarved();
+  }
+
+  private void checkAfter(int seconds) {
+    clock.advanceSeconds(seconds);
+    meter.recordCheck(DEADLINE);
+    meter.sample(DEADLINE);
   }
 
   @Test
@@ -47,8 +52,22 @@ class StarvationMeterTest {
   @Test
   void aSinglePauseIsNoStarvation() {
     pausedPercent = 100;
-    meter.update(Duration.ofMinutes(1).toNanos(), DEADLINE);
+    checkAfter(60);
     assertThat(isStarvedAfter(6)).isFalse();
+  }
+
+  @Test
+  void lateChecksCountAsPausesUntilTheyLeaveTheWindow() {
+    checkAfter(3);
+    assertThat(meter.pausedPercent(DEADLINE)).as("a short delay").isZero();
+    checkAfter(7);
+    assertThat(meter.pausedPercent(DEADLINE)).isEqualTo(50);
+    checkAfter(4);
+    checkAfter(4);
+    assertThat(meter.isStarved()).isTrue();
+
+    assertThat(isStarvedAfter(12)).isFalse();
+    assertThat(meter.pausedPercent(DEADLINE)).isZero();
   }
 
   @Test
@@ -56,8 +75,7 @@ class StarvationMeterTest {
     pausedPercent = 95;
     loopsRun = new CompletableFuture<>();
     isStarvedAfter(1);
-    clock.advanceSeconds(60);
-    meter.update(Duration.ofSeconds(59).toNanos(), DEADLINE);
+    checkAfter(60);
     assertThat(meter.areLoopsStuck()).isFalse();
 
     isStarvedAfter(1);

@@ -1,0 +1,55 @@
+package io.coxswain.server.cluster.health;
+
+import io.coxswain.diagnosis.health.Connectivity;
+import io.coxswain.server.base.world.Clock;
+import java.time.Duration;
+import java.util.function.Supplier;
+
+/// Disconnects the clients of a starved member without waiting for the health check.
+///
+/// It runs on the thread that measures pauses. That thread uses so little CPU that the scheduler
+/// favours it, whereas the health lane of a starved member can wait for ten seconds.
+final class StarvationWatchdog implements Runnable {
+  private final StarvationMeter starvation;
+  private final ClientEviction eviction;
+  private final Supplier<Connectivity> cluster;
+  private final Supplier<Duration> progressTimeout;
+  private final Clock clock;
+  private long dueNanos;
+
+  /// @param cluster the links and reports of the last health check
+  StarvationWatchdog(
+      StarvationMeter starvation,
+      ClientEviction eviction,
+      Supplier<Connectivity> cluster,
+      Supplier<Duration> progressTimeout,
+      Clock clock) {
+    this.starvation = starvation;
+    this.eviction = eviction;
+    this.cluster = cluster;
+    this.progressTimeout = progressTimeout;
+    this.clock = clock;
+    this.dueNanos = clock.nanoTime();
+  }
+
+  @Override
+  public void run() {
+    long now = clock.nanoTime();
+    if (now - dueNanos < 0) {
+      return;
+    }
+    Duration deadline = progressTimeout.get();
+    dueNanos = now + deadline.toNanos() / HealthMonitor.CHECKS_PER_DEADLINE;
+    starvation.sample(deadline);
+    if (starvation.areLoopsStuck() && expectsStarvedVerdict()) {
+      eviction.update(true, true);
+    }
+  }
+
+  /// Whether the next health check will call the member starved. If not, that check would let the
+  /// clients return, only to be reset again. Thread-safe.
+  boolean expectsStarvedVerdict() {
+    return starvation.isStarved()
+        && cluster.get().isPausedFarMoreThanQuorum(starvation.pausedPercent(progressTimeout.get()));
+  }
+}
