@@ -1,6 +1,7 @@
 package io.coxswain.server.node;
 
 import com.google.common.collect.Maps;
+import io.coxswain.api.telemetry.Health.Sickness;
 import io.coxswain.raft.Input;
 import io.coxswain.raft.MemberId;
 import io.coxswain.server.base.config.DiscoverySettings;
@@ -409,7 +410,12 @@ public final class StoreNode {
                 + world.metrics().total(ServerMetric.GRPC_RECEIVED);
     return WarmUp.of(
         config,
-        new SystemLoad(new SystemFiles(), requests, Jvm::cpuNanos, memory()),
+        new SystemLoad(
+            new SystemFiles(),
+            requests,
+            () -> core.health().health().getSickness() != Sickness.NONE,
+            Jvm::cpuNanos,
+            memory()),
         StoreNode::startScratchMember,
         world.meters().warmingUp());
   }

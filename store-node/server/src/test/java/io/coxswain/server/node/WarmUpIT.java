@@ -115,7 +115,8 @@ class WarmUpIT {
                 1,
                 Duration.ZERO,
                 PATIENCE),
-            new SystemLoad(new SystemFiles(), () -> 0, () -> 0, new Ledger(MemoryPlan.DEFAULT)),
+            new SystemLoad(
+                new SystemFiles(), () -> 0, () -> false, () -> 0, new Ledger(MemoryPlan.DEFAULT)),
             starter,
             running);
     Logger logger = (Logger) LoggerFactory.getLogger("io.coxswain");

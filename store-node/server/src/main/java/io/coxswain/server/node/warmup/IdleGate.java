@@ -15,6 +15,10 @@ final class IdleGate {
   private static final long SAMPLE_NANOS = Duration.ofMillis(100).toNanos();
   private static final long CLIENTS_BUSY_NANOS_MAX = Duration.ofSeconds(1).toNanos();
   private static final long CPU_BUSY_NANOS_MAX = Duration.ofSeconds(8).toNanos();
+
+  /// CPU pressure takes many seconds to decay, and a new scratch cluster costs more than that wait.
+  private static final long PRESSURE_NANOS_MAX = Duration.ofSeconds(20).toNanos();
+
   private static final long THROTTLED_PAUSE_NANOS = Duration.ofSeconds(3).toNanos();
 
   /// The client request rate above which the warm-up yields the CPU. Probes and light traffic stay
@@ -50,6 +54,7 @@ final class IdleGate {
   private Verdict verdict = Verdict.PAUSE;
   private long quietAtNanos;
   private long idleAtNanos;
+  private long calmAtNanos;
   private long resumeAtNanos;
   private long chargedAtNanos;
   private long chargedCpuNanos;
@@ -61,6 +66,7 @@ final class IdleGate {
     last = sampleLoad(nowNanos);
     quietAtNanos = nowNanos;
     idleAtNanos = nowNanos;
+    calmAtNanos = nowNanos;
     resumeAtNanos = nowNanos;
     chargedAtNanos = nowNanos;
     chargedCpuNanos = load.cpuNanos();
@@ -96,19 +102,20 @@ final class IdleGate {
     if (now.throttled > before.throttled) {
       resumeAtNanos = now.atNanos + THROTTLED_PAUSE_NANOS;
     }
-    boolean quiet = !now.servedClientsSince(before);
+    boolean quiet = !now.servedClientsSince(before) && !load.isSick();
+    boolean calm = load.cpuPressure() < PRESSURE_MAX;
     boolean idle = now.idleCoresSince(before) >= IDLE_CORES_MIN && now.atNanos - resumeAtNanos >= 0;
 
     quietAtNanos = quiet ? now.atNanos : quietAtNanos;
     idleAtNanos = idle ? now.atNanos : idleAtNanos;
+    calmAtNanos = calm ? now.atNanos : calmAtNanos;
     if (!load.hasSpareHeap()
+        || now.atNanos - calmAtNanos > PRESSURE_NANOS_MAX
         || now.atNanos - quietAtNanos > CLIENTS_BUSY_NANOS_MAX
         || now.atNanos - idleAtNanos > CPU_BUSY_NANOS_MAX) {
       return Verdict.STOP;
     }
-    // High CPU pressure pauses the warm-up but does not stop it. The pressure takes many seconds to
-    // decay, and restarting the scratch cluster would cost more than waiting.
-    return quiet && idle && load.cpuPressure() < PRESSURE_MAX ? Verdict.RUN : Verdict.PAUSE;
+    return quiet && idle && calm ? Verdict.RUN : Verdict.PAUSE;
   }
 
   /// Whether the process has used more CPU time than the warm-up's share of the CPU limit. Unused

@@ -6,6 +6,9 @@ public interface Load {
   /// applied.
   long requestCount();
 
+  /// Whether the real member is sick. It then looks idle, because it redirects its clients.
+  boolean isSick();
+
   /// Whether the real member leaves enough heap for a scratch cluster.
   boolean hasSpareHeap();
 

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -30,12 +31,19 @@ public final class SystemLoad implements Load {
 
   private final HostFiles files;
   private final LongSupplier requests;
+  private final BooleanSupplier sick;
   private final LongSupplier cpuNanos;
   private final Ledger memory;
   private final Supplier<HostMeter> host;
   private final Supplier<BigInteger> allowedCpus = Suppliers.memoize(this::readAllowedCpus);
 
-  public SystemLoad(HostFiles files, LongSupplier requests, LongSupplier cpuNanos, Ledger memory) {
+  public SystemLoad(
+      HostFiles files,
+      LongSupplier requests,
+      BooleanSupplier sick,
+      LongSupplier cpuNanos,
+      Ledger memory) {
+    this.sick = sick;
     this.cpuNanos = cpuNanos;
     this.files = files;
     this.requests = requests;
@@ -46,6 +54,11 @@ public final class SystemLoad implements Load {
   @Override
   public long requestCount() {
     return requests.getAsLong();
+  }
+
+  @Override
+  public boolean isSick() {
+    return sick.getAsBoolean();
   }
 
   /// Whether a scratch cluster would fit in the heap even if the real member doubled its usage.

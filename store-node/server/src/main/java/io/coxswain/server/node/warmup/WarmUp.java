@@ -27,6 +27,12 @@ public final class WarmUp {
   /// the cost.
   private static final Duration DELAY = Duration.ofSeconds(4);
 
+  /// How long a member without [#REQUESTS_MIN] waits for an idle moment.
+  private static final Duration WAIT_MAX = Duration.ofMinutes(10);
+
+  /// Enough requests to have run each kind many times.
+  private static final int REQUESTS_MIN = 200;
+
   private static final Duration START_CHECK = Duration.ofSeconds(1);
   private static final Duration PAUSE = Duration.ofMillis(20);
   private static final int STARTS_MAX = 3;
@@ -122,10 +128,6 @@ public final class WarmUp {
       for (ScratchCluster.Transport transport : plan.transports()) {
         warmUpTransportWhenIdle(transport);
       }
-    } finally {
-      if (starts > 0 && !cancelled) {
-        Jvm.releaseMemory();
-      }
     }
     logFinished();
   }
@@ -134,13 +136,27 @@ public final class WarmUp {
       throws IOException, InterruptedException {
     BooleanSupplier unfinished = newContinueCondition();
     IdleGate gate = new IdleGate(load, clock.nanoTime());
-    Pace pace = createPace(gate::currentVerdict);
+    long giveUpNanos = clock.nanoTime() + WAIT_MAX.toNanos();
     do {
       Thread.sleep(START_CHECK);
       if (!cancelled && gate.mayStart(clock.nanoTime())) {
-        runCluster(transport, pace, unfinished);
+        try {
+          runCluster(transport, createPace(gate::currentVerdict), unfinished);
+        } finally {
+          if (!cancelled) {
+            Jvm.shrinkHeap();
+          }
+        }
       }
-    } while (unfinished.getAsBoolean() && starts < STARTS_MAX);
+    } while ((unfinished.getAsBoolean() && starts < STARTS_MAX) || awaitsLateRound(giveUpNanos));
+  }
+
+  /// A member that was too busy for the warm-up runs a single round when it becomes idle.
+  private boolean awaitsLateRound(long giveUpNanos) {
+    return !cancelled
+        && requests < REQUESTS_MIN
+        && starts <= STARTS_MAX
+        && clock.nanoTime() - giveUpNanos < 0;
   }
 
   private void runAotTraining() throws IOException, InterruptedException {

@@ -18,6 +18,7 @@ class IdleGateTest {
   private final Ledger memory = new Ledger(MemoryPlan.forLimit(384));
   private long nowNanos;
   private long requests;
+  private boolean sick;
   private long idleTicks;
   private long cpuNanos;
   private IdleGate gate = newGate();
@@ -27,6 +28,7 @@ class IdleGateTest {
         new SystemLoad(
             path -> files.getOrDefault(path, "").getBytes(StandardCharsets.US_ASCII),
             () -> requests,
+            () -> sick,
             () -> cpuNanos,
             memory),
         nowNanos);
@@ -74,6 +76,16 @@ class IdleGateTest {
     files.put("/proc/pressure/cpu", "some avg10=45.00 avg60=0.00");
     assertThat(after(100, 1, 0)).isEqualTo(Verdict.PAUSE);
     assertThat(after(9000, 1, 0)).isEqualTo(Verdict.PAUSE);
+    assertThat(after(12_000, 1, 0)).isEqualTo(Verdict.STOP);
+  }
+
+  @Test
+  void aSickMemberIsNotIdle() {
+    sick = true;
+    assertThat(after(100, 1, 0)).isEqualTo(Verdict.PAUSE);
+    assertThat(after(1000, 1, 0)).isEqualTo(Verdict.STOP);
+    sick = false;
+    assertThat(after(100, 1, 0)).isEqualTo(Verdict.RUN);
   }
 
   @Test
