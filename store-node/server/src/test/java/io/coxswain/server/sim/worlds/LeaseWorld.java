@@ -48,10 +48,12 @@ final class LeaseWorld {
     this.fault = FAULTS.get((int) (seed % FAULTS.size()));
     this.stall = Duration.ofMillis(random.oneOf(List.of(1200, 1700, 3000, 6000)));
     List<String> names = List.of("a", "b", "c", "d", "e").subList(0, random.chance(0.3) ? 5 : 3);
+    // With short timeouts, a stalled leader steps down before a renewal that waits for it is late.
+    int longElectionMillis = fault == LeaseFault.LEADERS_APPLIER ? 3000 : 1000;
     this.flags =
         List.of(
             "--heartbeat-interval=50",
-            "--election-timeout=" + random.oneOf(List.of(300, 1000)),
+            "--election-timeout=" + random.oneOf(List.of(300, longElectionMillis)),
             "--feature-gates=LeaseCheckpoint=" + random.chance(0.3),
             names.stream()
                 .map(name -> "%s=http://%s:2380".formatted(name, name))
