@@ -11,6 +11,7 @@ import io.coxswain.server.base.config.WarmUpMode;
 import io.coxswain.server.base.platform.SystemFiles;
 import io.coxswain.server.limits.memory.Ledger;
 import io.coxswain.server.limits.memory.MemoryPlan;
+import io.coxswain.server.node.warmup.Load;
 import io.coxswain.server.node.warmup.ScratchCluster;
 import io.coxswain.server.node.warmup.SystemLoad;
 import io.coxswain.server.node.warmup.WarmUp;
@@ -88,6 +89,71 @@ class WarmUpIT {
         .contains("JIT warm-up failed", "no space left");
   }
 
+  @Test
+  void aMemberThatWasBusyThroughoutWarmsUpLate() throws Exception {
+    run(WarmUpMode.IDLE, new BusyAtFirst(), StoreNode::startScratchMember);
+
+    assertThat(results())
+        .singleElement()
+        .asString()
+        .matches("JIT warm-up finished.*requests=.\\d{3}.*");
+  }
+
+  /// A host that is under CPU pressure at the first two readings, and idle afterwards.
+  private static final class BusyAtFirst implements Load {
+    private int readings;
+
+    @Override
+    public double cpuPressure() {
+      return ++readings <= 2 ? 1 : 0;
+    }
+
+    @Override
+    public long idleNanos() {
+      return System.nanoTime();
+    }
+
+    @Override
+    public long requestCount() {
+      return 0;
+    }
+
+    @Override
+    public boolean usesC2() {
+      return true;
+    }
+
+    @Override
+    public boolean isSick() {
+      return false;
+    }
+
+    @Override
+    public boolean hasSpareHeap() {
+      return true;
+    }
+
+    @Override
+    public boolean hasSpareThreadsAndFiles() {
+      return true;
+    }
+
+    @Override
+    public long cpuNanos() {
+      return 0;
+    }
+
+    @Override
+    public double cpuLimitCores() {
+      return 0;
+    }
+
+    @Override
+    public long throttledPeriods() {
+      return 0;
+    }
+  }
+
   private List<String> results() {
     return logged.stream().map(event -> event.getMessage() + event.getKeyValuePairs()).toList();
   }
@@ -104,19 +170,26 @@ class WarmUpIT {
         .length;
   }
 
-  /// Runs one round and a failover, and checks that nothing is left.
   private void run(ScratchCluster.Starter starter) throws Exception {
+    run(
+        WarmUpMode.TRAINING,
+        new SystemLoad(
+            new SystemFiles(), () -> 0, () -> false, () -> 0, new Ledger(MemoryPlan.DEFAULT)),
+        starter);
+  }
+
+  /// Runs one round and a failover, and checks that nothing is left.
+  private void run(WarmUpMode mode, Load load, ScratchCluster.Starter starter) throws Exception {
     WarmUp warmUp =
         new WarmUp(
             new WarmUpPlan(
-                WarmUpMode.TRAINING,
+                mode,
                 List.of(new ScratchCluster.Transport(false, false)),
                 parent,
                 1,
                 Duration.ZERO,
                 PATIENCE),
-            new SystemLoad(
-                new SystemFiles(), () -> 0, () -> false, () -> 0, new Ledger(MemoryPlan.DEFAULT)),
+            load,
             starter,
             running);
     Logger logger = (Logger) LoggerFactory.getLogger("io.coxswain");

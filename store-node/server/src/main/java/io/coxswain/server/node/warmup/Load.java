@@ -6,6 +6,9 @@ public interface Load {
   /// applied.
   long requestCount();
 
+  /// Whether the optimizing compiler is enabled.
+  boolean usesC2();
+
   /// Whether the real member is sick. It then looks idle, because it redirects its clients.
   boolean isSick();
 

@@ -57,6 +57,11 @@ public final class SystemLoad implements Load {
   }
 
   @Override
+  public boolean usesC2() {
+    return Jvm.usesC2();
+  }
+
+  @Override
   public boolean isSick() {
     return sick.getAsBoolean();
   }

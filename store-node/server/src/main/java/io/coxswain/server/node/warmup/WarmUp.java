@@ -27,8 +27,9 @@ public final class WarmUp {
   /// the cost.
   private static final Duration DELAY = Duration.ofSeconds(4);
 
-  /// How long a member without [#REQUESTS_MIN] waits for an idle moment.
-  private static final Duration WAIT_MAX = Duration.ofMinutes(10);
+  /// How long a member without [#REQUESTS_MIN] waits for an idle moment. The diagnosis expects every
+  /// warm-up to end within three minutes of the start.
+  private static final Duration WAIT_MAX = Duration.ofMinutes(2);
 
   /// Enough requests to have run each kind many times.
   private static final int REQUESTS_MIN = 200;
@@ -116,7 +117,7 @@ public final class WarmUp {
 
   private void runWhenIdle() throws IOException, InterruptedException {
     Thread.sleep(DELAY);
-    if (cancelled || !Jvm.usesC2()) {
+    if (cancelled || !load.usesC2()) {
       return;
     }
     Optional<String> skipReason = skipReason();
