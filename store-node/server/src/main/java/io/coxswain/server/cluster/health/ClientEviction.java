@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/// Decides which client hosts a starved member disconnects (decision 091). Any thread may call
-/// [#update]; the other methods are confined to the [HealthMonitor]'s lane.
+/// Decides which client hosts a starved member disconnects (decision 091). Thread-safe, but
+/// [#hostsToReport()] is confined to the [HealthMonitor]'s lane.
 ///
 /// Rejecting a call costs almost as much CPU as serving it, so a starved member cannot offer each
 /// call another member. It learns from the other members which clients are connected to them too.

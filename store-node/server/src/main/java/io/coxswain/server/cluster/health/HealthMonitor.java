@@ -89,7 +89,7 @@ public final class HealthMonitor implements Lane<RaftStatus> {
     this.eviction = new ClientEviction(member.clients());
     this.watchdog =
         new StarvationWatchdog(
-            starvation, eviction, () -> cluster, member.deadlines()::progressTimeout, clock);
+            starvation, eviction, this::cluster, member.deadlines()::progressTimeout, clock);
     this.observer = new HealthObserver(member, starvation, clock);
     this.history =
         new HealthHistory(

@@ -17,7 +17,7 @@ final class StarvationWatchdog implements Runnable {
   private final Clock clock;
   private long dueNanos;
 
-  /// @param cluster the links and reports of the last health check
+  /// @param cluster the links of the last health check, with the newest reports
   StarvationWatchdog(
       StarvationMeter starvation,
       ClientEviction eviction,
@@ -42,6 +42,8 @@ final class StarvationWatchdog implements Runnable {
     dueNanos = now + deadline.toNanos() / HealthMonitor.CHECKS_PER_DEADLINE;
     starvation.sample(deadline);
     if (starvation.areLoopsStuck() && expectsStarvedVerdict()) {
+      // The last check may have run before the clients connected to the other members.
+      eviction.recordReports(cluster.get());
       eviction.update(true, true);
     }
   }

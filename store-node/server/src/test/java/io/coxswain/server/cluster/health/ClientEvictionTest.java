@@ -85,7 +85,6 @@ class ClientEvictionTest {
         cluster(
             report(1).toBuilder().setPausedPercent(0).build(),
             report(1).toBuilder().setPausedPercent(ofThird).build());
-    eviction.recordReports(cluster);
     FakeClock clock = new FakeClock();
     StarvationMeter meter =
         new StarvationMeter(
