@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 
 /// Disconnects the clients of a starved member without waiting for the health check.
 ///
-/// It runs on the thread that measures pauses. That thread uses so little CPU that the scheduler
-/// favours it, whereas the health lane of a starved member can wait for ten seconds.
+/// It runs on the thread that measures pauses. That thread has little other work, whereas a health
+/// check takes so many time slices that a starved member can need ten seconds for one.
 final class StarvationWatchdog implements Runnable {
   private final StarvationMeter starvation;
   private final ClientEviction eviction;
