@@ -17,6 +17,7 @@ import io.coxswain.server.cluster.peer.HealthLinks;
 import io.coxswain.server.cluster.timing.Deadlines;
 import io.coxswain.server.cluster.timing.PauseMonitor;
 import io.coxswain.server.statemachine.contract.Membership.Member;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -121,7 +122,12 @@ public final class HealthMonitor implements Lane<RaftStatus> {
   }
 
   private long intervalNanos() {
-    return member.deadlines().progressTimeout().toNanos() / CHECKS_PER_DEADLINE;
+    return intervalNanos(member.deadlines().progressTimeout());
+  }
+
+  /// The time between two checks.
+  static long intervalNanos(Duration progressTimeout) {
+    return progressTimeout.toNanos() / CHECKS_PER_DEADLINE;
   }
 
   @Override

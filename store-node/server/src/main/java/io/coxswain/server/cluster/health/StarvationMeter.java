@@ -63,7 +63,7 @@ final class StarvationMeter {
 
   /// How late the next check is, or 0 if that is less than half a deadline.
   private long longDelayOfCheck(long nowNanos, Duration deadline) {
-    long late = nowNanos - checkedNanos - deadline.toNanos() / HealthMonitor.CHECKS_PER_DEADLINE;
+    long late = nowNanos - checkedNanos - HealthMonitor.intervalNanos(deadline);
     return late >= deadline.toNanos() / 2 ? late : 0;
   }
 
@@ -98,7 +98,7 @@ final class StarvationMeter {
     } else if (!probeFoundPending) {
       // This may be the end of a single pause, so the loops get more time.
       probeFoundPending = true;
-      long grace = deadline.toNanos() / HealthMonitor.CHECKS_PER_DEADLINE;
+      long grace = HealthMonitor.intervalNanos(deadline);
       stuckAtNanos = now + Math.max(grace, deadline.toNanos() - (now - probeStartNanos));
     } else {
       loopsStuck = now - stuckAtNanos >= 0;

@@ -39,7 +39,7 @@ final class StarvationWatchdog implements Runnable {
       return;
     }
     Duration deadline = progressTimeout.get();
-    dueNanos = now + deadline.toNanos() / HealthMonitor.CHECKS_PER_DEADLINE;
+    dueNanos = now + HealthMonitor.intervalNanos(deadline);
     starvation.sample(deadline);
     if (starvation.areLoopsStuck() && expectsStarvedVerdict()) {
       // The last check may have run before the clients connected to the other members.
