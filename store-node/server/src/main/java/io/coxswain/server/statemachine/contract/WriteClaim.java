@@ -10,10 +10,14 @@ public final class WriteClaim {
   }
 
   private State state = State.FREE;
+  private boolean abandoned;
 
   /// Claims the write for proposal, which prevents its withdrawal. Returns false if it has already
-  /// been withdrawn.
+  /// been withdrawn or abandoned.
   public synchronized boolean tryClaim() {
+    if (abandoned) {
+      return false;
+    }
     if (state == State.FREE) {
       state = State.TAKEN;
     }
@@ -25,6 +29,12 @@ public final class WriteClaim {
     if (state == State.TAKEN) {
       state = State.FREE;
     }
+  }
+
+  /// Records that the client has given up. A write that Raft has accepted may still commit, but it is
+  /// not proposed again if a leader change loses it: the client may have sent a newer one by then.
+  public synchronized void abandon() {
+    abandoned = true;
   }
 
   /// Withdraws the write, so that it is never proposed. Returns false if it is already claimed.

@@ -126,6 +126,21 @@ class CallsInFlightTest {
   }
 
   @Test
+  void aRequestThatIsAbandonedWhileTheCoreRefusesItIsDropped() {
+    List<Long> dropped = new ArrayList<>();
+    ProposalQueue queue = new ProposalQueue(_ -> true, dropped::add);
+    queue.add(request(1, 5));
+    var batch = queue.nextBatch();
+
+    batch.getFirst().claim().abandon();
+    queue.onRefused(batch, ProposalResult.Reason.TRANSFERRING, (_, _) -> {});
+    queue.resume();
+
+    assertThat(queue.nextBatch()).isEmpty();
+    assertThat(dropped).containsExactly(1L);
+  }
+
+  @Test
   void onlyWhatWasHandedInUnderAnEarlierTermAndStillWaitsIsLost() {
     Set<Long> wanted = new HashSet<>(Set.of(1L, 2L, 3L));
     InFlightProposals inFlight = new InFlightProposals(wanted::contains);

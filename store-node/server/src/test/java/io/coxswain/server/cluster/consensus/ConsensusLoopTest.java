@@ -159,6 +159,24 @@ public class ConsensusLoopTest {
   }
 
   @Test
+  void aLostRequestIsNotProposedAgainAfterItsClientHasGivenUp() {
+    LoopUnderTest member = new LoopUnderTest(1L, 2L, 3L);
+    member.hearLeader(2, 7);
+    WriteClaim claim = new WriteClaim();
+    var write = member.desk.propose(Caller.MEMBER, RequestKind.PUT, PUT, claim);
+    member.lane.turn();
+
+    claim.abandon();
+    assertThat(claim.tryWithdraw()).as("leader 2 may still commit it").isFalse();
+    member.hearLeader(3, 8);
+    member.lane.offerUrgent(new ConsensusEvent.TermApplied(8));
+    member.lane.turn();
+
+    assertThat(member.forwarded()).singleElement().extracting(Message::to).isEqualTo(2L);
+    assertThat(error(write)).isEqualTo(WireError.CANCELED);
+  }
+
+  @Test
   void aRequestThatWasAppliedIsNotProposedAgain() {
     LoopUnderTest member = new LoopUnderTest(1L, 2L, 3L);
     member.hearLeader(2, 7);

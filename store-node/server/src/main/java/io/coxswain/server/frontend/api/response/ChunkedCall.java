@@ -55,7 +55,7 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     return new SimpleForwardingServerCallListener<>(next) {
       @Override
       public void onCancel() {
-        claim.tryWithdraw();
+        claim.abandon();
         markEnded();
         super.onCancel();
       }
@@ -77,7 +77,7 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   }
 
   /// Returns the handle for withdrawing this call's write when its client is redirected. The write is
-  /// also withdrawn when the call is cancelled or its deadline passes.
+  /// abandoned when the call is cancelled or its deadline passes.
   public WriteClaim writeClaim() {
     return claim;
   }
