@@ -12,10 +12,10 @@ import java.util.function.Supplier;
 /// whereas the other health measurements leave out pauses. The health lane calls [#recordCheck], the
 /// [StarvationWatchdog] calls [#sample], and neither waits for the other.
 ///
-/// Starvation needs two signs: the process is paused for most of the time, and work waits for a
-/// progress deadline, or repeatedly for half of one. A throttled member that keeps up shows only the
-/// first, and an overloaded one only the second. Starvation lasts for as long as the first sign,
-/// because the second one disappears when the clients have moved.
+/// Starvation needs two signs: the process is paused for most of the time, and work waits for half
+/// a progress deadline. A throttled member that keeps up shows only the first, and an overloaded one
+/// only the second. Starvation lasts for as long as the first sign, because the second one disappears
+/// when the clients have moved.
 final class StarvationMeter {
   static final int PAUSED_PERCENT_MIN = 50;
   private static final int PROBE_PAUSED_PERCENT_MIN = 10;
@@ -31,15 +31,13 @@ final class StarvationMeter {
   private final Clock clock;
   private final Queue<SlowCheck> slowChecks = new ConcurrentLinkedQueue<>();
   private volatile long checkedNanos;
-  private volatile CompletableFuture<?> probe = CompletableFuture.completedFuture(null);
-  private volatile long probeStartNanos;
+  private volatile Probe probe = new Probe(CompletableFuture.completedFuture(null), 0);
   private volatile boolean starved;
-  private volatile boolean loopsStuck;
-  private boolean probeFoundPending;
-  private long stuckAtNanos;
 
   /// @param lateNanos 0 if the check was on time, and only the client event loops were slow
   private record SlowCheck(long atNanos, long lateNanos) {}
+
+  private record Probe(CompletableFuture<?> round, long dueNanos) {}
 
   /// @param pausedNanos how long the process was paused between two times
   /// @param clientLoopProbe returns a future that completes when every client event loop has run a
@@ -55,7 +53,7 @@ final class StarvationMeter {
   void recordCheck(Duration deadline) {
     long now = clock.nanoTime();
     long lateNanos = longDelayOfCheck(now, deadline);
-    if (lateNanos > 0 || (!probe.isDone() && now - probeStartNanos >= deadline.toNanos() / 2)) {
+    if (lateNanos > 0 || areLoopsStuck()) {
       slowChecks.add(new SlowCheck(now, lateNanos));
     }
     checkedNanos = now;
@@ -87,30 +85,20 @@ final class StarvationMeter {
     slowChecks.removeIf(check -> now - check.atNanos > SLOW_WINDOW_DEADLINES * deadline.toNanos());
     int pausedPercent = pausedPercent(deadline);
 
-    if (probe.isDone()) {
-      loopsStuck = false;
-      // Probe only while pauses are building up, so that an idle member does not wake its loops.
-      if (pausedPercent >= PROBE_PAUSED_PERCENT_MIN) {
-        probeStartNanos = now;
-        probeFoundPending = false;
-        probe = clientLoopProbe.get();
-      }
-    } else if (!probeFoundPending) {
-      // This may be the end of a single pause, so the loops get more time.
-      probeFoundPending = true;
-      long grace = HealthMonitor.intervalNanos(deadline);
-      stuckAtNanos = now + Math.max(grace, deadline.toNanos() - (now - probeStartNanos));
-    } else {
-      loopsStuck = now - stuckAtNanos >= 0;
+    // Probe only while pauses are building up, so that an idle member does not wake its loops.
+    if (probe.round.isDone() && pausedPercent >= PROBE_PAUSED_PERCENT_MIN) {
+      probe = new Probe(clientLoopProbe.get(), now + deadline.toNanos() / 2);
     }
     starved =
         pausedPercent >= PAUSED_PERCENT_MIN
-            && (starved || loopsStuck || slowChecks.size() >= SLOW_CHECKS_MIN);
+            && (starved || areLoopsStuck() || slowChecks.size() >= SLOW_CHECKS_MIN);
   }
 
-  /// Whether a client event loop has not finished a round, although this process has been running.
+  /// Whether a client event loop has not finished a round for half a deadline. A single pause cannot
+  /// cause this, because the loops are probed only after an earlier one.
   boolean areLoopsStuck() {
-    return loopsStuck;
+    Probe last = probe;
+    return clock.nanoTime() - last.dueNanos >= 0 && !last.round.isDone();
   }
 
   boolean isStarved() {

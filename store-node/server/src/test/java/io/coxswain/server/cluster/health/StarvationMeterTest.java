@@ -71,14 +71,14 @@ class StarvationMeterTest {
   }
 
   @Test
-  void loopsAreStuckOnlyIfTheyHadTimeToRun() {
+  void loopsAreStuckOnceTheProbeIsOverdueEvenWithoutANewSample() {
     pausedPercent = 95;
     loopsRun = new CompletableFuture<>();
     isStarvedAfter(1);
-    checkAfter(60);
+    checkAfter(2);
     assertThat(meter.areLoopsStuck()).isFalse();
 
-    isStarvedAfter(1);
+    clock.advanceSeconds(1);
     assertThat(meter.areLoopsStuck()).isTrue();
 
     loopsRun.complete(null);
