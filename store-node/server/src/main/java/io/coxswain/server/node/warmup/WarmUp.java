@@ -49,7 +49,7 @@ public final class WarmUp {
   private int starts;
   private int requests;
 
-  /// @param running true while a scratch cluster runs
+  /// @param running true while a scratch cluster runs, and while its heap is returned
   public WarmUp(WarmUpPlan plan, Load load, ScratchCluster.Starter starter, AtomicBoolean running) {
     this.plan = plan;
     this.load = load;
@@ -129,8 +129,23 @@ public final class WarmUp {
       for (ScratchCluster.Transport transport : plan.transports()) {
         warmUpTransportWhenIdle(transport);
       }
+    } finally {
+      // Not after each scratch cluster: one stops just when the member needs its CPU.
+      if (starts > 0 && !cancelled) {
+        shrinkHeap();
+      }
     }
     logFinished();
+  }
+
+  /// Counts as a part of the warm-up, so that tuning disregards the pauses of its collections.
+  private void shrinkHeap() throws IOException, InterruptedException {
+    running.set(true);
+    try {
+      Jvm.shrinkHeap();
+    } finally {
+      running.set(false);
+    }
   }
 
   private void warmUpTransportWhenIdle(ScratchCluster.Transport transport)
@@ -141,13 +156,7 @@ public final class WarmUp {
     do {
       Thread.sleep(START_CHECK);
       if (!cancelled && gate.mayStart(clock.nanoTime())) {
-        try {
-          runCluster(transport, createPace(gate::currentVerdict), unfinished);
-        } finally {
-          if (!cancelled) {
-            Jvm.shrinkHeap();
-          }
-        }
+        runCluster(transport, createPace(gate::currentVerdict), unfinished);
       }
     } while ((unfinished.getAsBoolean() && starts < STARTS_MAX) || awaitsLateRound(giveUpNanos));
   }
