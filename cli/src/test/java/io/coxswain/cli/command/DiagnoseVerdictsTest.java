@@ -224,6 +224,17 @@ class DiagnoseVerdictsTest {
   }
 
   @Test
+  void theFirstElectionOfAClusterIsNoLeaderChange() throws IOException {
+    String elected = "raft.node: a1 elected leader c3 at term ";
+    String rejected = line(2, "warn", "rejected connection", "'error':'tls: bad certificate'");
+
+    assertThat(of(line(1, "info", elected + 2, "'n':1") + rejected).toString())
+        .doesNotContain("leader change");
+    assertThat(of(line(1, "info", elected + 3, "'n':1") + rejected).toString())
+        .contains("1 leader change");
+  }
+
+  @Test
   void aRollingRestartAndAShutdownAreHealthy() throws IOException {
     String restart =
         exit(600, "b2")

@@ -150,7 +150,9 @@ final class LeaderRule {
   private static Optional<Finding> logged(Member member, boolean tight, Timeouts timeouts) {
     Set<String> terms = new HashSet<>();
     List<LogEvent> elections =
-        member.logged(Kind.ELECTED).stream().filter(one -> terms.add(one.subject())).toList();
+        member.logged(Kind.ELECTED).stream()
+            .filter(one -> terms.add(one.subject()) && !isFirstElection(one))
+            .toList();
     long failed =
         LogEvent.lines(member.log().stream().filter(LeaderRule::showsNoLeader).toList())
             - LogEvent.lines(leaderlessAtEnd(member));
@@ -174,6 +176,11 @@ final class LeaderRule {
         (tight && often ? tooTight(seen, timeouts) : frequent(seen, burst > BURST_ELECTIONS_MAX))
             .minorIf(!often && !timedOutLately(member))
             .seenIn(lines));
+  }
+
+  /// A new etcd cluster starts at term 1, so the election of term 2 replaces no leader.
+  private static boolean isFirstElection(LogEvent election) {
+    return election.subject().equals("2") && election.count() == 1;
   }
 
   /// A leader transfer needs neither a timeout nor a pre-vote, so these lines show a lost leader.
