@@ -20,9 +20,6 @@ class Timeouts(NamedTuple):
         current = described["timing"]["current"]
         return cls(int(current["heartbeat_nanos"]) // 1_000_000, int(current["election_nanos"]) // 1_000_000)
 
-    def within(self, other: "Timeouts") -> bool:
-        return self.heartbeat_millis <= other.heartbeat_millis and self.election_millis <= other.election_millis
-
     def __str__(self) -> str:
         return f"{self.heartbeat_millis}/{self.election_millis}"
 
