@@ -1,5 +1,7 @@
 package io.coxswain.e2e;
 
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -44,5 +46,10 @@ final class Reporter implements BeforeAllCallback, BeforeEachCallback, TestWatch
   /// Prints a line of progress.
   static void say(String format, Object... arguments) {
     System.out.printf(format + "%n", arguments);
+  }
+
+  /// Prints a line of progress after the time in UTC, which the logs use too.
+  static void sayTimed(String format, Object... arguments) {
+    say("%tT %s", LocalTime.now(ZoneOffset.UTC), String.format(format, arguments));
   }
 }

@@ -66,15 +66,7 @@ final class S3Server implements AutoCloseable {
                 "-volume.max=100",
                 "-master.volumeSizeLimitMB=64")
             : new ProcessBuilder(
-                Commands.run(TestBed.inRepository("e2e-tests/tools/build"), "gofakes3")
-                        .ok()
-                        .lines()
-                        .toList()
-                        .getLast()
-                    + "/gofakes3",
-                "-backend=bolt",
-                "-bolt.db=objects.db",
-                "-host=:" + PORT);
+                TestBed.tool("gofakes3"), "-backend=bolt", "-bolt.db=objects.db", "-host=:" + PORT);
     server
         .environment()
         .putAll(Map.of("AWS_ACCESS_KEY_ID", "my-id", "AWS_SECRET_ACCESS_KEY", "my-secret"));

@@ -1,5 +1,6 @@
 package io.coxswain.e2e;
 
+import io.coxswain.harness.Release;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -118,6 +119,29 @@ final class TestBed {
   /// Brings one of its programs to the nodes, as the image `localhost/NAME:local`.
   static void loadProgram(String name) {
     Commands.run(script("load-program"), name).ok();
+  }
+
+  /// Builds a release and loads its images. Returns the directory with its chart.
+  static Path loadRelease(Release release) {
+    Path built = Path.of(lastLine(inRepository("deploy/release.d/previous"), release.version()));
+    for (String image : List.of("operator.tar", "store-node.tar")) {
+      Commands.run(script("load-image"), built.resolve(image).toString()).ok();
+    }
+    return built;
+  }
+
+  /// The version of these sources.
+  static String version() {
+    return lastLine("sed", "-n", "s/^appVersion: //p", inRepository("helm/coxswain/Chart.yaml"));
+  }
+
+  /// Builds a family of `e2e-tests/tools`, and returns the path of its program with the same name.
+  static String tool(String name) {
+    return lastLine(inRepository("e2e-tests/tools/build"), name) + "/" + name;
+  }
+
+  private static String lastLine(String... command) {
+    return Commands.run(command).ok().lines().toList().getLast();
   }
 
   /// A script of the test bed.

@@ -39,11 +39,7 @@ class UpgradeTest {
   @ParameterizedTest
   @MethodSource("releases")
   void fromARelease(Release release) {
-    Path built = build(release);
-    for (String program : List.of("operator", "store-node")) {
-      Path image = built.resolve(program + ".tar");
-      Commands.run(TestBed.script("load-image"), image.toString()).ok();
-    }
+    Path built = TestBed.loadRelease(release);
     TestBed.scaleOperator(0);
     try {
       // Release 0.2 runs its pods with a fixed UID.
@@ -58,12 +54,6 @@ class UpgradeTest {
       TestBed.scaleOperator(1);
       TestBed.type("kubectl delete --ignore-not-found namespace " + NAMESPACE);
     }
-  }
-
-  private static Path build(Release release) {
-    String script = TestBed.inRepository("deploy/release.d/previous");
-    List<String> said = Commands.run(script, release.version()).ok().lines().toList();
-    return Path.of(said.getLast());
   }
 
   private static void upgradeAClusterOf(Release release) {
@@ -85,8 +75,7 @@ class UpgradeTest {
         awaitAPassOfTheOperator(store);
         assertThat(store.podUids()).as("pods after the operator's upgrade").hasSameElementsAs(pods);
 
-        String present =
-            TestBed.type("sed -n 's/^appVersion: //p' %s/Chart.yaml".formatted(CHART)).strip();
+        String present = TestBed.version();
         rollOut(store, load, present);
         if (hasLowerLevel(release)) {
           rollBackAndRaiseTheLevel(store, load, old, present);
