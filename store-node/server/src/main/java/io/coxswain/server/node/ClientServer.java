@@ -138,6 +138,12 @@ final class ClientServer implements ClientConnections {
     gateway.goClientHosts().evict(hosts, reset);
   }
 
+  /// See [ClientGateway#drain].
+  boolean drain(Duration timeout) throws InterruptedException {
+    closing = true;
+    return gateway.drain(timeout);
+  }
+
   /// Stops accepting connections and waits up to `grace` for in-flight calls.
   void close(Duration grace) {
     closing = true;

@@ -3,7 +3,6 @@ package io.coxswain.server.node;
 import com.google.common.collect.Maps;
 import io.coxswain.api.telemetry.Health.Sickness;
 import io.coxswain.raft.Input;
-import io.coxswain.raft.MemberId;
 import io.coxswain.server.base.config.DiscoverySettings;
 import io.coxswain.server.base.config.NodeConfig;
 import io.coxswain.server.base.config.SrvSettings;
@@ -64,11 +63,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -444,44 +440,18 @@ public final class StoreNode {
   }
 
   /// Transfers leadership, drains in-flight calls and stops. Returns within 1.5 s plus six round
-  /// trips.
+  /// trips, unless writes are still in flight.
   ///
   /// @param removed whether the cluster has removed this member. If this member received the
   ///     removal request, it waits up to 5 s to send the response.
   public void stop(boolean removed) {
     LOG.info("stopping; transferring leadership first if this member is the leader");
-    transferLeadership();
-    core.requests().close();
-    if (removed) {
-      core.requests().failInFlight();
-    }
-    clients.close(
-        peers.deadlines().drainTimeout(removed && core.membership().wasAskedToRemoveItself()));
+    new GracefulStop(core, clients, peers.deadlines()).run(removed);
     world.stores().setWaitsForSpace(false);
     world.lanes().close();
     peers.close();
     loops.close();
     world.metrics().close();
     LOG.info("stopped");
-  }
-
-  /// Transfers leadership, and waits until the new leader has committed an entry. Stopping earlier
-  /// would take CPU time and a voter from the cluster while writes are waiting.
-  private void transferLeadership() {
-    CompletableFuture<Boolean> transfer = core.leadership().stepDown(MemberId.NONE);
-    try {
-      transfer
-          .thenCompose(transferred ->
-              transferred
-                  ? core.requests().awaitReadIndex()
-                  : CompletableFuture.completedFuture(null))
-          .get(peers.deadlines().shutdownTransferTimeout().toMillis(), TimeUnit.MILLISECONDS);
-    } catch (ExecutionException | TimeoutException notInTime) {
-      if (transfer.state() != Future.State.SUCCESS) {
-        LOG.warn("leader transfer timed out; the remaining members will elect a leader");
-      }
-    } catch (InterruptedException stopNow) {
-      Thread.currentThread().interrupt();
-    }
   }
 }

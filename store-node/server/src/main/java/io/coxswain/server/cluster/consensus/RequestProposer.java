@@ -178,6 +178,16 @@ public final class RequestProposer implements Proposals, Reads {
     closed = true;
   }
 
+  /// The number of writes and membership changes since the start.
+  public long submittedWrites() {
+    return pending.requests().registeredCount() + pending.changes().registeredCount();
+  }
+
+  /// How many of those have succeeded or failed.
+  public long endedWrites() {
+    return submittedWrites() - pending.requests().size() - pending.changes().size();
+  }
+
   /// Fails the writes and reads in flight after this member was removed, so that their clients
   /// switch to another member. As after a timeout, a failed write may still have been committed.
   public void failInFlight() {

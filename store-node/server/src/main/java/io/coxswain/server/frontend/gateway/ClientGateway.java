@@ -287,11 +287,8 @@ public final class ClientGateway {
   /// Closes all ports. Stops accepting calls, waits up to `grace` for running calls, and then
   /// closes the remaining connections. An interrupt ends the wait early.
   public void close(Duration grace) {
-    ports.forEach(ClientPort::stopAccepting);
-    httpPorts.forEach(HttpPort::close);
-    toServices.shutdown();
     try {
-      awaitCalls(clock.nanoTime() + grace.toNanos());
+      var _ = drain(grace);
       // End the remaining JSON calls with an error while their connections are still open.
       var _ = toServices.shutdownNow().awaitTermination(CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
     } catch (InterruptedException _) {
@@ -311,11 +308,18 @@ public final class ClientGateway {
     pacerTimer.stop();
   }
 
-  private void awaitCalls(long untilNanos) throws InterruptedException {
-    var _ = toServices.awaitTermination(untilNanos - clock.nanoTime(), TimeUnit.NANOSECONDS);
+  /// Stops accepting calls, and returns whether the running ones have ended within `timeout`. It
+  /// can be repeated.
+  public boolean drain(Duration timeout) throws InterruptedException {
+    ports.forEach(ClientPort::stopAccepting);
+    httpPorts.forEach(HttpPort::close);
+    toServices.shutdown();
+    long untilNanos = clock.nanoTime() + timeout.toNanos();
+    boolean ended = toServices.awaitTermination(timeout.toNanos(), TimeUnit.NANOSECONDS);
     for (ClientPort port : ports) {
-      port.awaitCalls(Duration.ofNanos(untilNanos - clock.nanoTime()));
+      ended &= port.awaitCalls(Duration.ofNanos(untilNanos - clock.nanoTime()));
     }
+    return ended;
   }
 
   /// Selects the paths that etcd serves on `--listen-metrics-urls` (`server/embed/etcd.go`,

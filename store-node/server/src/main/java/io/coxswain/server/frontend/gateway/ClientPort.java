@@ -87,9 +87,9 @@ public final class ClientPort {
     server.shutdown();
   }
 
-  /// Blocks until all calls have ended, for at most `timeout`.
-  void awaitCalls(Duration timeout) throws InterruptedException {
-    var _ = server.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS);
+  /// Returns whether all calls have ended within `timeout`.
+  boolean awaitCalls(Duration timeout) throws InterruptedException {
+    return server.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   void close() {
