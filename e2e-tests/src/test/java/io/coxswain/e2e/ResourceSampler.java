@@ -69,7 +69,7 @@ record ResourceSampler(KubernetesClient kubernetes, Path bucket, ResourceTrend t
       for (VolumeMount mount : pod.getSpec().getContainers().getFirst().getVolumeMounts()) {
         if (!Boolean.TRUE.equals(mount.getReadOnly())) {
           String path = "/proc/%s/root%s".formatted(field[0], mount.getMountPath());
-          trend.add(owner + " " + mount.getName(), Unit.DISK_MIB, mebibytes(path));
+          trend.add(owner + " " + mount.getMountPath(), Unit.DISK_MIB, mebibytes(path));
         }
       }
     }

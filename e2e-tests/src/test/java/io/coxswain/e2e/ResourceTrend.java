@@ -17,7 +17,8 @@ final class ResourceTrend {
     THREADS(5),
     FILE_DESCRIPTORS(10),
     DISK_MIB(128),
-    OBJECTS(3);
+    /// Kubernetes keeps ten old revisions of a StatefulSet or Deployment.
+    OBJECTS(10);
 
     final int tolerance;
 
