@@ -1,9 +1,11 @@
 package io.coxswain.server.base.platform;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollDomainSocketChannel;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerDomainSocketChannel;
@@ -27,6 +29,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Selects Netty's transport: epoll if its native library is available, otherwise NIO. Unix sockets
@@ -34,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class Sockets {
   private static final int FILE_TYPE_BITS = 0xF000;
   private static final int SOCKET_TYPE = 0xC000;
+  private static final int KEEPALIVE_SECONDS = 30;
 
   private Sockets() {}
 
@@ -62,6 +66,22 @@ public final class Sockets {
   /// socket, because Netty would otherwise log a warning for each connection.
   public static @Nullable Boolean keepAliveOption(SocketAddress address) {
     return address instanceof DomainSocketAddress ? null : Boolean.TRUE;
+  }
+
+  /// Returns the options for etcd's keepalive period. The kernel's default keeps a connection for
+  /// two hours after its other end has vanished, and each partition leaves several.
+  ///
+  /// Client connections must not use them: with their `TCP_USER_TIMEOUT`, one lost probe would end
+  /// the connection.
+  public static Map<ChannelOption<Integer>, Integer> keepAlivePeriodOptions(SocketAddress address) {
+    if (address instanceof DomainSocketAddress || !Epoll.isAvailable()) {
+      return Map.of();
+    }
+    return Map.of(
+        EpollChannelOption.TCP_KEEPIDLE,
+        KEEPALIVE_SECONDS,
+        EpollChannelOption.TCP_KEEPINTVL,
+        KEEPALIVE_SECONDS);
   }
 
   /// Ends a connection in both directions without waiting for its event loop, which closes the

@@ -46,8 +46,10 @@ final class PeerListeners {
       List<ServerServiceDefinition> extraServices,
       Pages pages)
       throws IOException {
+    NettyServerBuilder builder = newServer(address, security, pages, new CallerSocket());
+    Sockets.keepAlivePeriodOptions(address).forEach(builder::withChildOption);
     Server server =
-        newServer(address, security, pages, new CallerSocket())
+        builder
             .channelType(Sockets.serverChannelType(address))
             .withChildOption(ChannelOption.SO_KEEPALIVE, Sockets.keepAliveOption(address))
             .bossEventLoopGroup(context.loops().bulkLoop())
