@@ -16,12 +16,14 @@ import java.util.List;
 /// Measures what the operator, the members and the backup agent use. The local cluster's processes are visible on the host.
 record ResourceSampler(KubernetesClient kubernetes, Path bucket, ResourceTrend trend) {
 
-  /// Prints the PID, resident KiB, threads and file descriptors of a container's JVM.
+  /// Prints the PID, resident KiB, threads and file descriptors of a container's JVM. The connections to port 2379 are left
+  /// out, because kube-apiserver's dozens move between the members.
   private static final String PROCESS =
       """
       for cgroup in $(grep -ls "$0" /proc/[0-9]*/cgroup); do
         cd "${cgroup%/*}" && [ "$(cat comm)" = java ] || continue
-        echo "${PWD##*/}" $(awk '/^(VmRSS|Threads):/ { print $2 }' status) $(ls fd | wc -l)
+        clients=$(cat net/tcp* | awk '$2 ~ /:094B$/ && $4 == "01"' | wc -l)
+        echo "${PWD##*/}" $(awk '/^(VmRSS|Threads):/ { print $2 }' status) $(($(ls fd | wc -l) - clients))
       done
       """;
 

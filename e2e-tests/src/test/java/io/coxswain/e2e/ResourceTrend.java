@@ -5,12 +5,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /// Finds resources whose use does not level off.
 ///
-/// A series keeps growing if each sample of its last third exceeds all of its first third by a tenth, plus the unit's tolerance.
+/// A series keeps growing if each sample of its last quarter exceeds all of its second quarter by a tenth, plus the unit's tolerance.
+/// The first quarter is left out, because a new member fills its caches for about 20 minutes.
 final class ResourceTrend {
-  static final int SAMPLES_MIN = 6;
+  static final int SAMPLES_MIN = 20;
 
   enum Unit {
     MEMORY_MIB(32),
@@ -29,9 +31,9 @@ final class ResourceTrend {
 
   private record Series(Unit unit, List<Long> samples) {
     boolean keepsGrowing() {
-      int third = samples.size() / 3;
-      long early = Collections.max(samples.subList(0, third));
-      long late = Collections.min(samples.subList(samples.size() - third, samples.size()));
+      int quarter = samples.size() / 4;
+      long early = Collections.max(samples.subList(quarter, 2 * quarter));
+      long late = Collections.min(samples.subList(samples.size() - quarter, samples.size()));
       return late > early + early / 10 + unit.tolerance;
     }
   }
@@ -46,19 +48,18 @@ final class ResourceTrend {
         .add(sample);
   }
 
-  /// The series that are long enough to be checked.
-  List<String> checked() {
-    return describe(false);
-  }
-
   List<String> growing() {
-    return describe(true);
+    return describe(one -> one.samples().size() >= SAMPLES_MIN && one.keepsGrowing());
   }
 
-  private List<String> describe(boolean onlyGrowing) {
+  /// Also those that are too short for a verdict.
+  List<String> all() {
+    return describe(_ -> true);
+  }
+
+  private List<String> describe(Predicate<Series> wanted) {
     return series.entrySet().stream()
-        .filter(entry -> entry.getValue().samples().size() >= SAMPLES_MIN)
-        .filter(entry -> !onlyGrowing || entry.getValue().keepsGrowing())
+        .filter(entry -> wanted.test(entry.getValue()))
         .map(entry -> entry.getKey() + " " + entry.getValue().samples())
         .toList();
   }

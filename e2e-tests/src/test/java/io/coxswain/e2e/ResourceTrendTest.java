@@ -3,32 +3,35 @@ package io.coxswain.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.e2e.ResourceTrend.Unit;
+import java.util.List;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class ResourceTrendTest {
-  private static ResourceTrend threads(long... samples) {
+  private static List<String> growing(int samples, LongUnaryOperator threadsInRound) {
     ResourceTrend trend = new ResourceTrend();
-    for (long sample : samples) {
-      trend.add("member", Unit.THREADS, sample);
-    }
-    return trend;
+    LongStream.range(0, samples)
+        .map(threadsInRound)
+        .forEach(threads -> trend.add("member", Unit.THREADS, threads));
+    return trend.growing();
   }
 
   @Test
   void findsASteadyLeak() {
-    assertThat(threads(40, 44, 48, 52, 56, 60).growing())
-        .containsExactly("member THREADS [40, 44, 48, 52, 56, 60]");
+    assertThat(growing(30, round -> 70 + 2 * round))
+        .singleElement()
+        .asString()
+        .startsWith("member THREADS [70, 72,");
   }
 
   @Test
   void acceptsEarlyGrowthAndALatePeak() {
-    ResourceTrend trend = threads(20, 40, 42, 41, 43, 90);
-    assertThat(trend.checked()).hasSize(1);
-    assertThat(trend.growing()).isEmpty();
+    assertThat(growing(30, round -> round == 28 ? 500 : 10 * Math.min(round, 10))).isEmpty();
   }
 
   @Test
-  void leavesAShortSeriesUnchecked() {
-    assertThat(threads(10, 100, 1000).checked()).isEmpty();
+  void givesNoVerdictOnAShortSeries() {
+    assertThat(growing(ResourceTrend.SAMPLES_MIN - 1, round -> 100 * round)).isEmpty();
   }
 }

@@ -14,15 +14,17 @@ import java.util.stream.Collectors;
 record SoakRound(int number, Work work, List<Injection> injections) {
   static final int LEADER = -1;
 
-  /// Blocks of this many rounds alternate between allowing restarts and not, so that a leak has time to show.
-  static final int BLOCK = 10;
+  /// Only the first rounds of each cycle restart members, so that a leak has time to show.
+  static final int RESTARTING_ROUNDS = 15;
+
+  static final int CYCLE_ROUNDS = 45;
 
   private static final int OFFSET_SECONDS_MAX = 60;
   private static final int DURATION_SECONDS_MIN = 10;
   private static final int DURATION_SECONDS_MAX = 60;
 
   enum Impact {
-    /// Every process keeps running.
+    /// The three members keep running.
     NONE,
     RESTART,
     /// One node's members can lose their data.
@@ -82,7 +84,7 @@ record SoakRound(int number, Work work, List<Injection> injections) {
   /// The first round is the upgrade. No round has two faults that lose data, because they could hit a majority.
   static SoakRound draw(long seed, int number) {
     RandomGenerator random = new SplittableRandom(seed * 1_000_003 + number);
-    boolean restarts = (number - 1) / BLOCK % 2 == 0;
+    boolean restarts = (number - 1) % CYCLE_ROUNDS < RESTARTING_ROUNDS;
     List<Work> works =
         Arrays.stream(Work.values())
             .filter(work -> (work == Work.UPGRADE) == (number == 1))

@@ -30,7 +30,7 @@ class SoakRoundTest {
 
   @Test
   void drawsEveryWorkAndFault() {
-    List<SoakRound> rounds = rounds(1, SoakRound.BLOCK);
+    List<SoakRound> rounds = rounds(1, SoakRound.RESTARTING_ROUNDS);
     assertThat(rounds.stream().map(SoakRound::work)).contains(Work.values());
     assertThat(rounds.stream().flatMap(SoakRoundTest::faults)).contains(Fault.values());
   }
@@ -42,8 +42,8 @@ class SoakRoundTest {
   }
 
   @Test
-  void theSecondBlockRestartsNothing() {
-    assertThat(rounds(SoakRound.BLOCK + 1, 2 * SoakRound.BLOCK))
+  void theLaterRoundsOfACycleRestartNoMember() {
+    assertThat(rounds(SoakRound.RESTARTING_ROUNDS + 1, SoakRound.CYCLE_ROUNDS))
         .allMatch(round -> round.work().impact == Impact.NONE)
         .allMatch(round -> faults(round).allMatch(fault -> fault.impact == Impact.NONE));
   }

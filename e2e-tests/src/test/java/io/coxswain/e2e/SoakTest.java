@@ -96,9 +96,9 @@ class SoakTest {
       setup.run(SoakRound.draw(seed, number++));
     } while (Instant.now().isBefore(end));
     Reporter.say(
-        "%d rounds passed. Resources with at least %d samples:",
+        "%d rounds passed. Resources after each, of which those with %d samples are checked:",
         number - firstRound, ResourceTrend.SAMPLES_MIN);
-    trend.checked().forEach(series -> Reporter.say("  %s", series));
+    trend.all().forEach(series -> Reporter.say("  %s", series));
     assertThat(trend.growing()).as("resources that keep growing").isEmpty();
   }
 
