@@ -50,6 +50,6 @@ final class Reporter implements BeforeAllCallback, BeforeEachCallback, TestWatch
 
   /// Prints a line of progress after the time in UTC, which the logs use too.
   static void sayTimed(String format, Object... arguments) {
-    say("%tT %s", LocalTime.now(ZoneOffset.UTC), String.format(format, arguments));
+    say("%tT ".formatted(LocalTime.now(ZoneOffset.UTC)) + format, arguments);
   }
 }
