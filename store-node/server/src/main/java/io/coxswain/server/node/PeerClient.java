@@ -75,6 +75,11 @@ public final class PeerClient implements PeerLinks {
   }
 
   @Override
+  public boolean canForwardTo(long member) {
+    return transport.isAppendLinkUp(member);
+  }
+
+  @Override
   public void send(Message message) {
     holds.onSent(message);
     if (!transport.send(message) && message instanceof Message.Append) {

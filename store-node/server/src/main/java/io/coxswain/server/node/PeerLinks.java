@@ -16,6 +16,9 @@ interface PeerLinks {
   /// Queues a message for `message.to()`; it may be lost.
   void send(Message message);
 
+  /// Whether the link that carries proposals to the member is up.
+  boolean canForwardTo(long member);
+
   /// Asks the transport to read all peer messages that have arrived, and then to send
   /// `ConsensusEvent.PeersRead` to the consensus lane.
   void drainIncoming();

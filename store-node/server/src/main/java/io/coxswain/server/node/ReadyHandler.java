@@ -93,6 +93,11 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
   }
 
   @Override
+  public boolean canForwardTo(long member) {
+    return peers.canForwardTo(member);
+  }
+
+  @Override
   public void send(Message message) {
     peers.send(message);
   }

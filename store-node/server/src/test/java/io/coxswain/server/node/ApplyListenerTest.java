@@ -93,6 +93,11 @@ public class ApplyListenerTest {
     public void send(Message message) {}
 
     @Override
+    public boolean canForwardTo(long member) {
+      return true;
+    }
+
+    @Override
     public void drainIncoming() {}
 
     @Override

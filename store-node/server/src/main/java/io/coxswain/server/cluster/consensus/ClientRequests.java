@@ -91,8 +91,14 @@ final class ClientRequests {
   ///
   /// Writes also stay queued while an fsync is overdue or the disk is full. The others would commit them, but this
   /// member could not respond, and a client that retries after a timeout would write twice.
-  void submitQueued(long nowNanos) {
-    if (proposals.size() > 0 && !diskOverdue.getAsBoolean() && !diskFull.getAsBoolean()) {
+  ///
+  /// @param reachesLeader false while the link to the leader is down. After a partition, the leader's
+  ///     link to this member can be up first. A write that is dropped then would wait for its timeout.
+  void submitQueued(long nowNanos, boolean reachesLeader) {
+    if (proposals.size() > 0
+        && reachesLeader
+        && !diskOverdue.getAsBoolean()
+        && !diskFull.getAsBoolean()) {
       submitWrites();
     }
     OptionalLong round = reads.startRound(nowNanos);

@@ -66,6 +66,9 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     /// Queues a message; it may be lost.
     void send(Message message);
 
+    /// Whether the link that carries proposals to the member is up.
+    boolean canForwardTo(long member);
+
     /// Queues an event for the applier, preserving order.
     void apply(ApplierEvent event);
 
@@ -210,7 +213,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     do {
       leaderChanged = false;
       if (view().leader() != 0) {
-        calls.submitQueued(clock.nanoTime());
+        calls.submitQueued(clock.nanoTime(), isLeader() || outlets.canForwardTo(view().leader()));
       }
       while (raft.hasReady()) {
         processReady(raft.takeReady());

@@ -99,6 +99,10 @@ final class Link {
     this.fallbacksDueNanos = downSinceNanos;
   }
 
+  boolean isUp() {
+    return up;
+  }
+
   /// The process at the other end, or empty while the link is down.
   Optional<Responder> responder() {
     return responder;

@@ -27,6 +27,9 @@ public interface MemberNetwork extends Network<Message>, HealthLinks, AutoClosea
   @Override
   boolean send(Message message);
 
+  /// Whether the link that carries entries and proposals to the member is up.
+  boolean isAppendLinkUp(long member);
+
   /// Sends the files in `directory` and then the message. The directory must be flat and complete,
   /// and must not change until the future completes. The future fails if the receiver does not
   /// accept the snapshot. The cause is [SnapshotDamaged] if the files cannot be read here or the

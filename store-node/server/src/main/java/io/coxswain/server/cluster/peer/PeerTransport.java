@@ -302,6 +302,12 @@ public final class PeerTransport implements MemberNetwork {
   }
 
   @Override
+  public boolean isAppendLinkUp(long member) {
+    Peer peer = peers.get(member);
+    return peer != null && peer.append.isUp();
+  }
+
+  @Override
   public CompletableFuture<Void> sendSnapshot(Message.InstallSnapshot message, String directory) {
     Peer peer = peers.get(message.to());
     if (peer == null) {

@@ -73,6 +73,23 @@ public class ConsensusLoopTest {
   }
 
   @Test
+  void aWriteWaitsUntilTheLinkToTheLeaderIsUp() {
+    LoopUnderTest member = new LoopUnderTest(1L, 2L, 3L);
+    member.linksUp = false;
+    var write = member.desk.propose(RequestKind.PUT, PUT);
+    member.hearLeader(2, 7);
+    member.settle();
+    assertThat(member.sent).noneMatch(Message.ProposeForward.class::isInstance);
+
+    member.linksUp = true;
+    member.hearLeader(2, 7);
+    member.settle();
+
+    assertThat(member.sent).filteredOn(Message.ProposeForward.class::isInstance).hasSize(1);
+    assertThat(write).isNotDone();
+  }
+
+  @Test
   void theEntryNamesTheCallThatWaitsForIt() throws Exception {
     alone.elect();
     alone.desk.propose(RequestKind.PUT, PUT).isDone();

@@ -44,6 +44,7 @@ final class LoopUnderTest {
   boolean readers = true;
 
   boolean diskOverdue;
+  boolean linksUp = true;
   boolean diskFull;
 
   final ConsensusLoop loop;
@@ -122,6 +123,11 @@ final class LoopUnderTest {
     @Override
     public void readLog(Ready.LogRead read) {
       throw new AssertionError("the whole log is in memory: " + read);
+    }
+
+    @Override
+    public boolean canForwardTo(long member) {
+      return linksUp;
     }
 
     @Override

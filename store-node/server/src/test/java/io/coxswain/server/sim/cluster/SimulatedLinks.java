@@ -74,6 +74,14 @@ final class SimulatedLinks implements MemberNetwork {
     }
   }
 
+  /// Both links to a member are up or down together here.
+  @Override
+  public boolean isAppendLinkUp(long member) {
+    return connections.address(member).isPresent()
+        && connections.lifeOf(member).isPresent()
+        && connections.takes(member);
+  }
+
   @Override
   public boolean send(Message message) {
     host.life().filter(life -> life.links == this).ifPresent(life -> life.lanes.point());
@@ -112,7 +120,7 @@ final class SimulatedLinks implements MemberNetwork {
   private boolean carry(
       long id, Purpose purpose, int bytes, boolean once, Consumer<SimulatedLife> delivery) {
     Optional<String> to = connections.address(id);
-    if (to.isEmpty() || connections.lifeOf(id).isEmpty() || !connections.takes(id)) {
+    if (to.isEmpty() || !isAppendLinkUp(id)) {
       return false;
     }
     if (purpose == Purpose.CONTROL
