@@ -21,6 +21,7 @@ final class Leader implements Role {
   private final ReadRounds reads;
   private final ReadQuorum readQuorum = new ReadQuorum();
   private final CommitDelay commitDelay = new CommitDelay();
+  private final VoterRemoval removal;
   private final ProposalGate gate;
   private long lastHeartbeatNanos;
   private long confirmedRound;
@@ -38,7 +39,8 @@ final class Leader implements Role {
     hints = new HintHandler(core, peers, tempo, transfer);
     replication = new Replication(core, commitDelay);
     reads = new ReadRounds(core, peers);
-    gate = new ProposalGate(core, core.log.lastIndex() + 1, core.log.uncommittedBytes());
+    removal = new VoterRemoval(core, peers);
+    gate = new ProposalGate(core, removal, core.log.lastIndex() + 1, core.log.uncommittedBytes());
   }
 
   /// Appends an empty entry in the new term, which lets older entries commit (thesis 3.6.2, 6.4).
@@ -163,9 +165,6 @@ final class Leader implements Role {
       return;
     }
     peer.recordContact(core.now());
-    if (gate.isRemovingLeaderOfTwoVoters() && core.conf().isVoter(peer.id)) {
-      transfer.begin(peer, tempo.effectiveTimeoutNanos());
-    }
     switch (message) {
       case Message.AppendReply reply -> handleAppendReply(peer, reply);
       case Message.HeartbeatReply reply -> handleHeartbeatReply(peer, reply);
@@ -185,6 +184,10 @@ final class Leader implements Role {
       case Message.PreVote _, Message.PreVoteReply _, Message.Vote _, Message.VoteReply _ -> {
         // Late messages from the election that this member won.
       }
+    }
+    if (!transfer.isInProgress() && removal.needsLeaderTransfer(tempo.heartbeatNanos())) {
+      long successor = peers.successionOrder(tempo.effectiveTimeoutNanos()).getFirst();
+      onHint(new Input.TransferLeadership(successor));
     }
   }
 
@@ -225,7 +228,9 @@ final class Leader implements Role {
   }
 
   private void append(Payload payload) {
-    gate.recordAppended(core.log.append(core.term(), payload));
+    Entry entry = core.log.append(core.term(), payload);
+    gate.recordAppended(entry);
+    removal.recordEntry(entry.index(), payload);
     dirty = true;
   }
 
@@ -244,7 +249,7 @@ final class Leader implements Role {
   /// though a quorum has it (thesis 3.6.2).
   private void maybeCommit() {
     while (core.role() == this) {
-      long reached = Math.min(peers.quorumMatchIndex(), gate.maxCommittableIndex());
+      long reached = Math.min(peers.quorumMatchIndex(), removal.maxCommittableIndex());
       if (reached <= core.log.commit() || core.log.termAt(reached) != core.term()) {
         return;
       }
@@ -266,10 +271,7 @@ final class Leader implements Role {
   public void onMembershipChanged() {
     peers.all().forEach(peer -> peer.markAwaitingCommit(core.log.commit()));
     readQuorum.clear();
-    if (gate.lastCommitLeftOneVoter()) {
-      // Fsync the commit index after removing one of two voters. The removed voter exits. If this
-      // member then crashed and forgot that the removal had committed, it would wait forever for
-      // that voter's vote.
+    if (removal.needsCommitSync()) {
       core.log.persistQueue().requestCommitSync();
     }
     for (Peer removed : peers.syncWithMembership()) {

@@ -66,7 +66,15 @@ final class Peers {
 
   /// The highest index that a quorum has on disk. The leader counts with its own persisted index.
   long quorumMatchIndex() {
-    long own = core.log.persistQueue().persistedIndex();
+    return quorumMatchIndex(core.log.persistQueue().persistedIndex());
+  }
+
+  /// The highest index that a quorum has on disk without counting the leader.
+  long quorumMatchIndexOfOthers() {
+    return quorumMatchIndex(0);
+  }
+
+  private long quorumMatchIndex(long own) {
     return Quorum.highestValueReached(
         core.conf().voters(), id -> id == core.id() ? own : voter(id).progress.match());
   }

@@ -3,7 +3,6 @@ package io.coxswain.raft;
 import io.coxswain.raft.ProposalResult.Reason;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// Decides which proposals a leader may append.
 ///
@@ -12,49 +11,23 @@ import org.jspecify.annotations.Nullable;
 /// leader's change may still be uncommitted.
 final class ProposalGate {
   private final Core core;
+  private final VoterRemoval removal;
   private final long ownTermIndex;
   private long confChangeIndex;
   private long timingChangeIndex;
   private long uncommittedBytes;
 
-  /// The index of the entry that removes a voter from a two-voter cluster, or 0 if there is none.
-  private long pairRemovalIndex;
-
   /// @param ownTermIndex the index of the first entry of the leader's term
   /// @param uncommittedBytes the size of all uncommitted entries
-  ProposalGate(Core core, long ownTermIndex, long uncommittedBytes) {
+  ProposalGate(Core core, VoterRemoval removal, long ownTermIndex, long uncommittedBytes) {
     this.core = core;
+    this.removal = removal;
     this.ownTermIndex = ownTermIndex;
     this.uncommittedBytes = uncommittedBytes;
-    for (long index = core.log.commit() + 1; index < ownTermIndex; index++) {
-      if (removesOneOfTwoVoters(core.log.confOrTimingChangeAt(index))) {
-        pairRemovalIndex = index;
-      }
-    }
   }
 
   boolean hasCommittedInOwnTerm() {
     return core.log.commit() >= ownTermIndex;
-  }
-
-  /// Whether the newest committed entry removes one of two voters.
-  boolean lastCommitLeftOneVoter() {
-    return pairRemovalIndex == core.log.commit();
-  }
-
-  /// Whether an uncommitted entry removes this leader, and leaves one voter.
-  boolean isRemovingLeaderOfTwoVoters() {
-    return pairRemovalIndex > core.log.commit()
-        && core.log.confOrTimingChangeAt(pairRemovalIndex)
-            instanceof Payload.Membership(ConfChange change)
-        && change.memberId() == core.id();
-  }
-
-  /// The highest index that this leader may commit. A leader that is being removed from a two-voter
-  /// cluster does not commit that removal itself, but lets the other voter do so. Otherwise that
-  /// voter might never learn of the commit, and would wait forever for the removed member's vote.
-  long maxCommittableIndex() {
-    return isRemovingLeaderOfTwoVoters() ? pairRemovalIndex - 1 : Long.MAX_VALUE;
   }
 
   void recordCommitted(long bytes) {
@@ -69,7 +42,8 @@ final class ProposalGate {
         switch (payloads.getFirst()) {
           case Payload.Membership(ConfChange change) -> checkConfChange(change);
           case Payload.Retiming retiming -> checkTimingChange(retiming.timing());
-          case Payload.Empty _, Payload.Command _ -> checkCommand();
+          case Payload.Empty _, Payload.Command _ ->
+              removal.blocksCommands() ? Optional.of(Reason.NOT_READY) : Optional.empty();
         };
     // Ignore the size limit while all entries are committed. Otherwise a batch that is larger than
     // the limit could never be appended.
@@ -81,29 +55,11 @@ final class ProposalGate {
   /// Records an entry that the leader has appended.
   void recordAppended(Entry entry) {
     uncommittedBytes += entry.sizeBytes();
-    if (removesOneOfTwoVoters(entry.payload())) {
-      pairRemovalIndex = entry.index();
-    }
     switch (entry.payload()) {
       case Payload.Membership _ -> confChangeIndex = entry.index();
       case Payload.Retiming _ -> timingChangeIndex = entry.index();
       case Payload.Empty _, Payload.Command _ -> {}
     }
-  }
-
-  /// Rejects commands while the removal of one of two voters is uncommitted. If the remaining voter
-  /// does not learn that the removal has committed, it still needs the removed member's vote.
-  /// Further entries could leave the removed member with the longer log. It would then refuse the
-  /// vote, and would never start an election itself.
-  private Optional<Reason> checkCommand() {
-    return pairRemovalIndex > core.log.commit() ? Optional.of(Reason.NOT_READY) : Optional.empty();
-  }
-
-  private boolean removesOneOfTwoVoters(@Nullable Payload payload) {
-    return payload instanceof Payload.Membership(ConfChange change)
-        && change.kind() == ConfChange.Kind.REMOVE
-        && core.conf().voters().size() == 2
-        && core.conf().isVoter(change.memberId());
   }
 
   private Optional<Reason> checkConfChange(ConfChange change) {

@@ -125,15 +125,17 @@ class ThesisChapter4Test {
     assertThat(leader.commit()).isEqualTo(removal + 1);
   }
 
-  @Test
-  @DisplayName("4.2.2: the remaining voter of two reveals the commit only when it is on its disk")
-  void theRemainingVoterSyncsTheCommitFirst() {
-    LoneMember leader = LoneMember.of(2).elected();
+  @ParameterizedTest
+  @ValueSource(ints = {2, 4})
+  @DisplayName(
+      "4.2.2: a leader reveals a commit that lowers the quorum only when it is on its disk")
+  void theRemainingVoterSyncsTheCommitFirst(int voters) {
+    LoneMember leader = LoneMember.of(voters).elected();
     leader.step(new Input.ProposeConfChange(change(ConfChange.Kind.REMOVE, 2)));
     long removal = leader.lastIndex();
     leader.takeSent();
 
-    leader.holdDisk().acknowledge(2, removal);
+    acknowledge(leader.holdDisk(), voters / 2, removal);
 
     assertThat(leader.commit()).isEqualTo(removal);
     assertThat(leader.takeSent()).isEmpty();
@@ -162,6 +164,38 @@ class ThesisChapter4Test {
   }
 
   @Test
+  @DisplayName("4.2.2: a leader whose removal needs its own vote lets another voter commit it")
+  void aRemovedLeaderThatTheQuorumNeedsTransfersLeadership() {
+    LoneMember leader = LoneMember.of(4).elected();
+    leader.step(new Input.ProposeConfChange(change(ConfChange.Kind.REMOVE, 1)));
+    long removal = leader.lastIndex();
+
+    acknowledge(leader, 2, removal);
+    assertThat(leader.takeSent(Message.TimeoutNow.class)).isEmpty();
+    leader.pass(LoneMember.TIMING.heartbeatNanos());
+    acknowledge(leader, 2, removal);
+
+    assertThat(leader.commit()).isEqualTo(removal - 1);
+    assertThat(leader.takeSent(Message.TimeoutNow.class))
+        .extracting(Message.TimeoutNow::to)
+        .containsOnly(2L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 4, 5})
+  @DisplayName("4.2.2: a leader commits its removal if the other voters can elect a leader")
+  void aRemovedLeaderThatTheQuorumDoesNotNeedCommits(int voters) {
+    LoneMember leader = LoneMember.of(voters).elected();
+    leader.step(new Input.ProposeConfChange(change(ConfChange.Kind.REMOVE, 1)));
+    long removal = leader.lastIndex();
+
+    acknowledge(leader, voters / 2 + 1, removal);
+
+    assertThat(leader.commit()).isEqualTo(removal);
+    assertThat(leader.role()).isEqualTo(RoleKind.FOLLOWER);
+  }
+
+  @Test
   @DisplayName("4.2.3: who hears a leader ignores requests for votes")
   void disruptiveMembersAreIgnored() {
     LoneMember follower = LoneMember.of(3);
@@ -174,6 +208,12 @@ class ThesisChapter4Test {
 
     follower.receive(new Message.Vote(3, 1, 9, 99, 8, ELECTION, true));
     assertThat(follower.takeSent()).containsExactly(new Message.VoteReply(1, 3, 9, true));
+  }
+
+  private static void acknowledge(LoneMember leader, int followers, long index) {
+    for (long id = 2; id < 2 + followers; id++) {
+      leader.acknowledge(id, index);
+    }
   }
 
   private static ConfChange change(ConfChange.Kind kind, long member) {

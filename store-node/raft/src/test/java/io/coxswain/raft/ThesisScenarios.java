@@ -11,6 +11,7 @@ public final class ThesisScenarios implements LongConsumer {
     new ThesisChapter3Test().ignoresVotesOfAnEarlierTerm();
     new ThesisChapter4Test().aLearnerIgnoresTimeoutNow();
     new ThesisChapter4Test().theRemovedVoterOfTwoNeverHasTheLongerLog(2);
+    new ThesisChapter4Test().aRemovedLeaderThatTheQuorumNeedsTransfersLeadership();
     new ThesisChapter3Test().ignoresTimeoutNowWhileInstallingASnapshot();
   }
 }
