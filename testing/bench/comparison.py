@@ -59,6 +59,9 @@ INTENDED: dict[str, Callable[[Draw, Deficit], bool]] = {
         lambda _, deficit: deficit.measure == QUIET_WATCH_LAG and deficit.against == RELEASE,
     "a young JVM needs several times etcd's CPU for these clients":
         lambda draw, deficit: is_limited(draw, "cpu-quota", 5) and deficit.against == ETCD,
+    "with TLS and a password, the clients that cannot leave a JVM need more CPU than it has":
+        lambda draw, deficit: (is_limited(draw, "cpu-quota", 10) and draw.has_tls and draw.has_password
+                               and depends_on_victims(draw, deficit.client) and deficit.against == ETCD),
     "the writes alone fill this link, and health reports and probes take a part of it":
         lambda draw, deficit: is_limited(draw, "thin-link", 256) and depends_on_victims(draw, deficit.client) and deficit.against == ETCD,
     "members of the last release keep its losses against etcd":

@@ -111,9 +111,13 @@ class VerdictTest(unittest.TestCase):
         def limited(kind, strength, victims=(1,), endpoints=(1,)):
             fault = Fault(kind, strength, "steady", (Episode(0, 20, victims),), None)
             return dataclasses.replace(DRAW, size=3, fault=fault, clients=(Client("client", "node", endpoints, False, 3),))
+        def secured(drawn):
+            return dataclasses.replace(drawn, has_tls=True, has_password=True)
         runs = 2 * [run(ours=1, etcd=0, release=0)]
         for drawn, rivals in ((dataclasses.replace(DRAW, released=(0,)), [RELEASE]),
                               (limited("cpu-quota", 5), [RELEASE]), (limited("cpu-quota", 10), [ETCD, RELEASE]),
+                              (secured(limited("cpu-quota", 10)), [RELEASE]), (secured(limited("cpu-quota", 20)), [ETCD, RELEASE]),
+                              (secured(limited("cpu-quota", 10, endpoints=(1, 0))), [ETCD, RELEASE]),
                               (limited("thin-link", 256), [RELEASE]), (limited("thin-link", 1000), [ETCD, RELEASE]),
                               (limited("thin-link", 256, endpoints=(1, 0)), [ETCD, RELEASE]), (limited("thin-link", 256, (1, 2), (0,)), [RELEASE])):
             self.assertEqual([loss.against for loss in losses(drawn, runs)], rivals)
