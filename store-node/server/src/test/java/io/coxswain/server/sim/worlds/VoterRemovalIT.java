@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Removes a voter that the quorum needs: one of two, or one of four while another is down. The
 /// leader or a follower is removed, and either gets the request.
 class VoterRemovalIT {
-  private record Case(int voters, boolean removesLeader, boolean asksLeader) {}
+  record Case(int voters, boolean removesLeader, boolean asksLeader) {}
 
   static Stream<Case> cases() {
     return Stream.of(2, 4)
