@@ -16,16 +16,6 @@ import java.util.stream.Stream;
 /// Checks that the members of the soak's cluster, and a copy from its backups, have the same hash.
 record RestoreCheck(KubernetesClient kubernetes, StoreUnderTest store, S3Server s3) {
   private static final String COPY = "copy";
-  private static final String SPEC =
-      """
-      replicas: 1
-      storage: {size: 1Gi}
-      tls: {}
-      auth: {}
-      store: {compaction: {retention: "0"}}
-      %s
-      restore: {from: {storage: %s, clusterId: "%s"}, at: {revision: %d}, bumpRevision: 0}
-      """;
 
   private record Hash(long revision, long compactRevision, int hash) {}
 
@@ -40,11 +30,20 @@ record RestoreCheck(KubernetesClient kubernetes, StoreUnderTest store, S3Server 
     Hash expected = hashes.getLast();
     assertThat(hashes.subList(1, hashes.size())).as("the members' hashes").containsOnly(expected);
     String spec =
-        SPEC.formatted(
-            StoreUnderTest.LOW_CPU_POD,
-            SoakCluster.backupStorage(s3),
-            clusterId,
-            expected.revision());
+        """
+        replicas: 1
+        storage: {size: 1Gi}
+        tls: {}
+        auth: {}
+        store: {compaction: {retention: "0"}}
+        %s
+        restore: {from: {storage: %s, clusterId: "%s"}, at: {revision: %d}, bumpRevision: 0}
+        """
+            .formatted(
+                StoreUnderTest.LOW_CPU_POD,
+                SoakCluster.backupStorage(s3),
+                clusterId,
+                expected.revision());
     try (StoreUnderTest copy = StoreUnderTest.create(kubernetes, TestBed.NAMESPACE, COPY, spec)) {
       copy.awaitSettled(1);
       assertThat(hash(COPY, copy.endpoints().getFirst(), expected.revision()))

@@ -20,26 +20,6 @@ final class SoakCluster {
   private static final List<String> CONDITIONS =
       List.of("Ready", "CertificatesReady", "AuthReady", "VolumesReady", "BackupReady");
 
-  private static final String SPEC =
-      """
-      version: %s
-      storage: {size: 1Gi, storageClassName: slow-resize}
-      pod:
-        topologySpreadConstraints:
-          - {topologyKey: topology.kubernetes.io/zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule}
-      tls: {}
-      auth:
-        users:
-          - {name: kube, root: true}
-          - {name: certified, permissions: [{prefix: certified/}]}
-          - {name: password, login: Password, permissions: [{prefix: password/}]}
-      update: {featureLevelSoak: 0s}
-      backup:
-        storage: %s
-        schedule: "*/5 * * * *"
-        retention: {count: 3}
-      """;
-
   private final StoreUnderTest store;
   private final String currentVersion = TestBed.version();
   private int volumeMebibytes = 1024;
@@ -67,7 +47,26 @@ final class SoakCluster {
       TestBed.loadRelease(release);
       version = release.version();
     }
-    store.createAgain(SPEC.formatted(version, backupStorage(s3)));
+    store.createAgain(
+        """
+        version: %s
+        storage: {size: 1Gi, storageClassName: slow-resize}
+        pod:
+          topologySpreadConstraints:
+            - {topologyKey: topology.kubernetes.io/zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule}
+        tls: {}
+        auth:
+          users:
+            - {name: kube, root: true}
+            - {name: certified, permissions: [{prefix: certified/}]}
+            - {name: password, login: Password, permissions: [{prefix: password/}]}
+        update: {featureLevelSoak: 0s}
+        backup:
+          storage: %s
+          schedule: "*/5 * * * *"
+          retention: {count: 3}
+        """
+            .formatted(version, backupStorage(s3)));
     awaitReady();
   }
 
