@@ -55,7 +55,10 @@ record RestoreCheck(KubernetesClient kubernetes, StoreUnderTest store, S3Server 
 
   /// The first hash is of an earlier revision, so that it shows the compaction before the others' revision.
   private List<Hash> memberHashes() {
-    List<String> members = store.endpoints();
+    // The cluster can be Ready while the pod of a removed member is still terminating.
+    List<String> members =
+        Await.until(
+            "three pods", StoreUnderTest.PATIENCE, store::endpoints, all -> all.size() == 3);
     Hash earlier = hash(SoakCluster.NAME, members.getFirst(), 0);
     long revision =
         Await.until(
@@ -95,7 +98,7 @@ record RestoreCheck(KubernetesClient kubernetes, StoreUnderTest store, S3Server 
       return Optional.of(
           new Hash(response.getHashRevision(), response.getCompactRevision(), response.getHash()));
     } catch (StatusRuntimeException failed) {
-      Reporter.sayTimed("HashKV failed: %s", failed.getStatus());
+      Reporter.sayTimed("HashKV failed: %s", failed.getMessage());
       return Optional.empty();
     }
   }
