@@ -108,7 +108,9 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   void replace(String directory) throws IOException {
     replacing = true;
     Open old = open;
-    open = open(directory);
+    Open next = open(directory);
+    next.state.auth().inheritTokens(old.state.auth());
+    open = next;
     neighbours.watchers().restartAt(open.kv.currentRevision());
     old.kv.closeScans();
     old.store.close();

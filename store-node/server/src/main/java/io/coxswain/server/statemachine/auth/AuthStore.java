@@ -100,6 +100,16 @@ public final class AuthStore implements AuthReads {
     return loaded;
   }
 
+  /// Takes over the simple tokens of the state that this one replaces. A user who was deleted or whose password hash changed
+  /// in between loses them. Call it before this store is used.
+  public void inheritTokens(AuthStore previous) {
+    if (enabled) {
+      previous.tokens.copyTo(
+          tokens,
+          user -> password(user).isPresent() && password(user).equals(previous.password(user)));
+    }
+  }
+
   @Override
   public boolean isEnabled() {
     return enabled;

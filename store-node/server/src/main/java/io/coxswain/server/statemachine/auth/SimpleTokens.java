@@ -7,11 +7,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The valid simple tokens. They are kept only in memory, so clients must log in again after a
-/// restart or a snapshot install. All members add the same tokens from the Raft log, but each
-/// expires them by its own record of their use. Thread-safe.
+/// restart. All members add the same tokens from the Raft log, except from the entries that a snapshot
+/// replaces. Each expires them by its own record of their use. Thread-safe.
 ///
 /// Source: etcd `server/auth/simple_token.go`.
 public final class SimpleTokens {
@@ -73,6 +74,20 @@ public final class SimpleTokens {
     if (all != null) {
       all.forEach(tokens::remove);
     }
+  }
+
+  /// Copies the tokens of the selected users, with their idle times, to an empty instance that no other thread uses yet.
+  synchronized void copyTo(SimpleTokens target, Predicate<String> users) {
+    byUser.forEach((user, names) -> {
+      if (users.test(user)) {
+        target.byUser.put(user, new ArrayDeque<>(names));
+      }
+    });
+    tokens.forEach((name, token) -> {
+      if (target.byUser.containsKey(token.user)) {
+        target.tokens.put(name, token);
+      }
+    });
   }
 
   synchronized void clear() {
