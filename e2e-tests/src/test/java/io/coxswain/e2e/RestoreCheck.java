@@ -98,7 +98,7 @@ record RestoreCheck(KubernetesClient kubernetes, StoreUnderTest store, S3Server 
       return Optional.of(
           new Hash(response.getHashRevision(), response.getCompactRevision(), response.getHash()));
     } catch (StatusRuntimeException failed) {
-      Reporter.sayTimed("HashKV failed: %s", failed.getMessage());
+      Reporter.sayTimed("HashKV failed: %s", failed);
       return Optional.empty();
     }
   }
