@@ -33,8 +33,14 @@ import org.junit.jupiter.api.io.TempDir;
 /// Many clients log in only once, so their tokens must outlast a member's catching up by snapshot.
 @Timeout(600)
 class TokensAfterSnapshotIT {
+  /// A member that has just been cut off would redirect the requests, which are not retried.
   private static final List<String> FLAGS =
-      List.of("--bcrypt-cost=4", "--snapshot-count=5", "--snapshot-catchup-entries=1");
+      List.of(
+          "--bcrypt-cost=4",
+          "--snapshot-count=5",
+          "--snapshot-catchup-entries=1",
+          "--redirect-clients=false");
+
   private static final List<String> REVOKED = List.of("changed", "deleted", "recreated");
 
   @TempDir Path directory;
