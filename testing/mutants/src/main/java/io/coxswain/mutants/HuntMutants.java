@@ -14,6 +14,7 @@ import java.util.concurrent.Future;
 /// Arguments: `--seconds N` of processor time for each (600), `--from SEED` (drawn from the date), `--jobs N` (2), and names; none = all.
 /// With `--recorded`, each search starts at the seed that last detected the mutant, and the recorded results stay as they are.
 /// Or `--unmutated WORLD` and `--worlds N` (10000): that simulation is run without a mutant, and fails if a world does.
+/// With `--no-update`, the recorded results and the page stay as they are.
 public final class HuntMutants {
   private final HuntFiles paths = HuntFiles.found();
   private final Options options;
@@ -39,10 +40,12 @@ public final class HuntMutants {
   private boolean runUnmutated() throws IOException, InterruptedException {
     World world = World.named(options.unmutated);
     Outcome outcome = new Unmutated(paths, world, options.fromSeed, options.worlds).run();
-    Results unmutated = Results.read(paths.unmutated());
-    unmutated.put(world.toString(), outcome);
-    unmutated.write();
-    Files.writeString(paths.trackRecord(), TrackRecord.page(paths, results));
+    if (options.update) {
+      Results unmutated = Results.read(paths.unmutated());
+      unmutated.put(world.toString(), outcome);
+      unmutated.write();
+      Files.writeString(paths.trackRecord(), TrackRecord.page(paths, results));
+    }
     return !outcome.found();
   }
 
@@ -86,7 +89,7 @@ public final class HuntMutants {
         outcome.millis() / 1000.0,
         outcome.detector(),
         outcome.message());
-    if (!options.recorded) {
+    if (options.update && !options.recorded) {
       note(mutant, outcome);
     }
     return outcome.found();
@@ -110,6 +113,7 @@ public final class HuntMutants {
     private long seconds = 600;
     private long fromSeed = Instant.now().getEpochSecond();
     private boolean recorded;
+    private boolean update = true;
     private int jobs = 2;
     private String unmutated = "";
     private long worlds = 10_000;
@@ -122,6 +126,7 @@ public final class HuntMutants {
           case "--seconds" -> options.seconds = Long.parseLong(arguments.get(++i));
           case "--from" -> options.fromSeed = Long.parseLong(arguments.get(++i));
           case "--recorded" -> options.recorded = true;
+          case "--no-update" -> options.update = false;
           case "--jobs" -> options.jobs = Integer.parseInt(arguments.get(++i));
           case "--unmutated" -> options.unmutated = arguments.get(++i);
           case "--worlds" -> options.worlds = Long.parseLong(arguments.get(++i));
