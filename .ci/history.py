@@ -68,9 +68,14 @@ def seed_of_commit(root: Path) -> int:
 def clean_commit(root: Path) -> str:
     """HEAD's hash; empty with uncommitted changes, or without a history."""
     try:
-        return "" if _git(root, "--no-optional-locks", "status", "--porcelain") else _git(root, "rev-parse", "HEAD").strip()
+        return "" if uncommitted(root) else _git(root, "rev-parse", "HEAD").strip()
     except UnknownHistory:
         return ""
+
+
+def uncommitted(root: Path) -> str:
+    """The changed and the untracked files, one on each line."""
+    return _git(root, "--no-optional-locks", "status", "--porcelain")
 
 
 def git_directory(root: Path) -> Path:

@@ -170,6 +170,13 @@ def print_status(outstanding: dict[Check, str]) -> int:
     return 1 if outstanding else 0
 
 
+def is_still_clean() -> bool:
+    if files := history.uncommitted(ROOT):
+        print(f"These files changed during the check, so no later result of this run counts:\n{files}"
+              "Make the check write only to ignored paths, restore the files, and continue with --resume.")
+    return not files
+
+
 def run_nightly(plan: list[tuple[Check, list[Check]]], skip: list[str], seed: str, journal: Journal) -> int:
     status = 0
     with Runner(f"SEED={seed} .ci/nightly") as runner:
@@ -178,7 +185,7 @@ def run_nightly(plan: list[tuple[Check, list[Check]]], skip: list[str], seed: st
                 runner.record(check, "skipped")
                 continue
             began, commit = runner.elapsed(), history.clean_commit(ROOT)
-            passed = runner.run(check, parts)
+            passed = runner.run(check, parts, is_still_clean if commit else lambda: True)
             status = status if passed else 1
             for each in [check, *parts]:
                 journal.append(Result(each.name, "passed" if passed else "FAILED", str(runner.elapsed() - began), commit, seed, each.command))

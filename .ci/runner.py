@@ -6,6 +6,7 @@ import subprocess
 import sys
 import time
 from collections import Counter
+from collections.abc import Callable
 from types import TracebackType
 from typing import Self
 
@@ -44,8 +45,8 @@ class Runner:
     def record(self, check: Check, result: str, seconds: object = "-", note: str = "") -> None:
         self._results.append((check.name, result, str(seconds), note))
 
-    def run(self, check: Check, parts: list[Check]) -> bool:
-        """Returns whether the check passed."""
+    def run(self, check: Check, parts: list[Check], postcondition: Callable[[], bool] = lambda: True) -> bool:
+        """Returns whether the check's command succeeded and the postcondition holds."""
         began = self.elapsed()
         note = " ".join(part.name.removeprefix(check.name + "/") for part in parts)
         print(f"\n=== [{began:5} s] {check.name}: {check.command}")
@@ -55,7 +56,8 @@ class Runner:
         limit = 3 * sum(each.seconds for each in [check, *parts]) + 1800
         passed = False
         try:
-            passed = self._call(check.command, limit, PARTS=",".join(part.command for part in parts) or "none")
+            succeeded = self._call(check.command, limit, PARTS=",".join(part.command for part in parts) or "none")
+            passed = postcondition() and succeeded
         finally:
             result, seconds = "passed" if passed else "FAILED", self.elapsed() - began
             self.record(check, result, seconds, note and f"with {note}")

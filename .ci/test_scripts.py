@@ -183,6 +183,14 @@ class RepositoryTest(unittest.TestCase):
         journal.write_text(journal.read_text().replace(self.first, "1" * 40))
         self.assertIn("e2e/b", self.outstanding())
 
+    def test_a_nightly_check_that_changes_the_checkout_fails(self) -> None:
+        for path in "a/file", "untracked":
+            with self.subTest(path):
+                self.write(".ci/checks", f"writer nightly 0 - echo more >>{path}\nlater nightly 0 - echo later >>ran")
+                self.commit(hour=2)
+                self.assertEqual(self.ci("nightly", status=1), ["later"])
+                self.assertRegex(self.output, f"(?s)changed during the check.* {path}\n.*writer +FAILED.*later +passed")
+
     def test_a_signal_stops_the_check_and_removes_the_cluster(self) -> None:
         self.write(".ci/checks", "e2e/a 1 0 - trap 'echo stopped >>ran; exit' TERM; echo waiting; while :; do sleep 0.1; done")
         with subprocess.Popen([self.root / ".ci/run"], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True) as run:
