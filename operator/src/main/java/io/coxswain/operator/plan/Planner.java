@@ -20,6 +20,7 @@ import io.coxswain.operator.plan.rollout.NewerFormatGuard;
 import io.coxswain.operator.plan.rollout.RaiseFeatureLevel;
 import io.coxswain.operator.plan.rollout.RollByOne;
 import io.coxswain.operator.plan.volume.CheckOrigin;
+import io.coxswain.operator.plan.volume.EndIsolation;
 import io.coxswain.operator.plan.volume.GrowVolumes;
 import io.coxswain.operator.plan.volume.MigrateVolumes;
 import io.coxswain.operator.plan.volume.RenewClaimTemplate;
@@ -44,6 +45,7 @@ public class Planner {
           new RefuseInvalidSpec(),
           new RefuseTakenNames(),
           new CheckOrigin(),
+          new EndIsolation(),
           new StopAtAnotherCluster(),
           new StopAtSiteConflict(),
           new Hibernate(),

@@ -64,8 +64,12 @@ public final class ModelCopies {
   }
 
   boolean reachesPeers(ModelMember member) {
-    ModelPod pod = cluster.pods.get(member.pod);
-    return cluster.voters().size() == 1 || pod == null || !pod.template().isIsolated();
+    return cluster.voters().size() == 1 || !isIsolated(member.pod);
+  }
+
+  boolean isIsolated(String name) {
+    ModelPod pod = cluster.pods.get(name);
+    return pod != null && pod.template().isIsolated();
   }
 
   void demandIsolation() {

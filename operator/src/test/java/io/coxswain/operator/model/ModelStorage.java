@@ -104,6 +104,12 @@ public final class ModelStorage {
     change(of(pod).orElseThrow(), volume -> volume.deletedAt(Optional.of(cluster.now())));
   }
 
+  /// The runbook's "Keep the volume": the pod restarts, and its volume is bound to a new PVC.
+  public void keepVolume(String pod) {
+    change(of(pod).orElseThrow(), volume -> volume.deletedAt(Optional.empty()));
+    cluster.deletePod(pod);
+  }
+
   /// Whether a member's data is on a PVC that exists only as long as its pod.
   boolean isTerminating(String pod) {
     return cluster.member(pod).isPresent() && isWritten(pod) && of(pod).orElseThrow().isDeleting();

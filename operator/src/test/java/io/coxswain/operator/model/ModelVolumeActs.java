@@ -54,8 +54,8 @@ final class ModelVolumeActs {
         .toList();
   }
 
-  /// No step may stop a member on a Terminating PVC, unless it is unhealthy and a quorum has the data on sound PVCs. A quorum recovery
-  /// needs only its survivor.
+  /// No step may stop a member on a Terminating PVC, unless it is unhealthy or isolated and a quorum has the data on sound PVCs.
+  /// A quorum recovery needs only its survivor.
   void demandCopySurvives(String pod) {
     if (!cluster.disks.isTerminating(pod)) {
       return;
@@ -73,7 +73,9 @@ final class ModelVolumeActs {
         "stopped %s on a Terminating PVC, and no quorum has the data",
         pod);
     demand(
-        givenUp || !isHealthyVoter(pod), "stopped the healthy voter %s on a Terminating PVC", pod);
+        givenUp || !isHealthyVoter(pod) || cluster.copies.isIsolated(pod),
+        "stopped the healthy voter %s on a Terminating PVC",
+        pod);
   }
 
   /// A removal may not leave the data on Terminating PVCs alone.

@@ -294,6 +294,10 @@ public final class ModelWorld {
       cluster.volumes.keySet().removeAll(kept);
       named(decision, "delete pod (\\S+)").forEach(cluster::deletePod);
     }
+    // An isolated member can neither restart on a Terminating PVC nor send its data to a new
+    // member.
+    named(decision, "on hold: .* restarting (\\S+) so that it reaches its peers")
+        .forEach(cluster.disks::keepVolume);
     if (decision.text().contains("adoptAsNewCluster")) {
       cluster.copies.asNewCluster = true;
     }

@@ -18,8 +18,8 @@ class PlannerModelTest {
   /// earlier StoreCluster that kept the last member from restarting, a peer URL that changed before the pod template, a pod without a member
   /// that held up a rolling update, a scale-down that left only Terminating PVCs, a surplus learner that held up a migration, a learner whose pod predated TLS, a task that
   /// succeeded on a Terminating PVC and ran again, a PVC that the model released under a restore pod, two rolling
-  /// updates that held back the pod which the quorum needed, a recovery from a learner that destroyed the only voter's PVC, and leadership that
-  /// went back and forth between a restart and a removal.
+  /// updates that held back the pod which the quorum needed, a recovery from a learner that destroyed the only voter's PVC, leadership that
+  /// went back and forth between a restart and a removal, and an isolated member on a Terminating PVC.
   private static final List<Long> FOUND =
       List.of(
           -3330898044855224063L,
@@ -39,6 +39,7 @@ class PlannerModelTest {
           1798714809L,
           1798800286L,
           1798801397L,
+          1799414014L,
           8474325658650447622L,
           -1359961686691187787L,
           -6905381226221752020L);

@@ -43,6 +43,13 @@ public final class Origins {
     return !unconfirmed(view).isEmpty();
   }
 
+  /// Whether a pod was started isolated. It becomes ready only after it is recreated.
+  public static boolean isIsolated(ClusterView view, String pod) {
+    return Optional.ofNullable(view.pods().get(pod))
+        .filter(found -> found.template().isIsolated())
+        .isPresent();
+  }
+
   /// The cluster ID of the copies; empty if there are none.
   public static Optional<String> copiedClusterId(ClusterView view) {
     return copies(view).stream().flatMap(volume -> volume.clusterId().stream()).findFirst();

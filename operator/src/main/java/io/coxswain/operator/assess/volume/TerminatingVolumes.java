@@ -101,12 +101,14 @@ public final class TerminatingVolumes {
 
   /// Whether a member is unhealthy while a healthy quorum runs on intact PVCs. Such a member may be
   /// restarted although its PVC is Terminating. A restart may be the only fix, and its data cannot
-  /// be migrated instead, because a migration waits until all members are healthy.
+  /// be migrated instead, because a migration waits until all members are healthy and ready. An
+  /// isolated member is never ready, so it counts as unhealthy even if its peers reach it.
   private static boolean isUnhealthyWithQuorumIntact(ClusterView view, Health health, String pod) {
     Set<String> healthy =
         view.membersByPod().entrySet().stream()
             .filter(member -> health.healthy().contains(member.getValue().memberId()))
             .map(Map.Entry::getKey)
+            .filter(member -> !Origins.isIsolated(view, member))
             .collect(Collectors.toSet());
     int safe = (int) healthy.stream().filter(other -> !isUsedBy(view, other)).count();
     return !healthy.contains(pod)

@@ -1,7 +1,6 @@
 package io.coxswain.operator.plan.volume;
 
 import io.coxswain.operator.assess.volume.Origins;
-import io.coxswain.operator.assess.volume.TerminatingVolumes;
 import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Rule;
@@ -15,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Records where adopted volumes come from (see [Origins]). It ends the isolation of this
-/// StoreCluster's own members, and leaves copies to [CopiedVolumes].
+/// Records where adopted volumes come from (see [Origins]). It leaves this StoreCluster's own
+/// members to [EndIsolation], and copies to [CopiedVolumes].
 public final class CheckOrigin implements Rule {
 
   private static final Duration RECHECK = Duration.ofSeconds(1);
@@ -48,7 +47,7 @@ public final class CheckOrigin implements Rule {
   private static Optional<Decision> checkVolumes(ClusterView view) {
     List<VolumeView> unconfirmed = Origins.unconfirmed(view);
     if (unconfirmed.isEmpty()) {
-      return endIsolation(view);
+      return Optional.empty();
     }
     if (Restores.hasReplacedCopy(view)) {
       // The other PVCs keep their member IDs, so no new member starts from them.
@@ -113,28 +112,6 @@ public final class CheckOrigin implements Rule {
             confirm(
                 unknown.getFirst(),
                 "accepting PVC %s, because " + pod + " holds this cluster's own data"));
-  }
-
-  /// Restarts all isolated pods at once, because none of them serves.
-  private static Optional<Decision> endIsolation(ClusterView view) {
-    String why = "the adopted volumes are checked; ";
-    return view.statefulSet()
-        .filter(set -> !set.deleting() && view.status().version() != null)
-        .flatMap(set ->
-            set.template().isIsolated()
-                ? Optional.of(
-                    stepDecision(
-                        new Step.UpdateTemplate(set), why + "ending the members' isolation"))
-                : view.pods().values().stream()
-                    .filter(pod -> pod.template().isIsolated() && !pod.deleting())
-                    .filter(pod -> !TerminatingVolumes.holdsNeededCopy(view, pod.name()))
-                    .findFirst()
-                    .map(pod ->
-                        stepDecision(
-                            new Step.DeletePod(pod),
-                            why
-                                + "restarting %s so that it reaches its peers"
-                                    .formatted(pod.name()))));
   }
 
   private static Decision confirm(VolumeView volume, String format) {

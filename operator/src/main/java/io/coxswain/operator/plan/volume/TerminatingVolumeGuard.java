@@ -1,5 +1,6 @@
 package io.coxswain.operator.plan.volume;
 
+import io.coxswain.operator.assess.volume.Origins;
 import io.coxswain.operator.assess.volume.TerminatingVolumes;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Step;
@@ -52,7 +53,8 @@ public final class TerminatingVolumeGuard {
   }
 
   /// Returns a wait if a volume migration will make the step safe. Returns a blocked decision
-  /// during hibernation, a restore or quorum loss, when no migration can run.
+  /// during hibernation, a restore or quorum loss, and for an isolated pod, when no migration can
+  /// run.
   private static Decision waitOrBlock(ClusterView view, Decision.Act act, String pod) {
     String danger = TerminatingVolumes.describeDataLoss(view, pod);
     if (view.spec().hibernates()) {
@@ -61,7 +63,10 @@ public final class TerminatingVolumeGuard {
           danger
               + "; set spec.replicas back, and hibernate when the data has moved to a new volume");
     }
-    boolean migrates = act.reason() != Reason.RESTORING && view.confirmedLeader().isPresent();
+    boolean migrates =
+        act.reason() != Reason.RESTORING
+            && view.confirmedLeader().isPresent()
+            && !Origins.isIsolated(view, pod);
     return migrates
         ? new Decision.Wait(
             Reason.VOLUME_TERMINATING,

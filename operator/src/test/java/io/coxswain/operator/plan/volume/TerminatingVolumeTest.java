@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A PVC is deleted while its pod runs.
@@ -101,6 +102,48 @@ class TerminatingVolumeTest {
     String deleted = scenario.volume("config-1").uid();
     scenario.run(5);
     assertThat(scenario.volume("config-1").uid()).isNotEqualTo(deleted);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1,1", "3,2", "3,3", "5,3"})
+  void isolatedMembersThatTheQuorumNeedsAskForTheRunbook(int replicas, int deleted) {
+    VolumeScenario scenario = isolatedAfterAdoption(replicas);
+    ModelCluster cluster = scenario.cluster;
+    List<MemberId> members = cluster.voters().stream().map(voter -> voter.id).toList();
+    cluster.names.pods(deleted).forEach(cluster.disks::deleteByHand);
+
+    scenario.run(120);
+
+    assertThat(scenario.condition("Stalled").status()).isEqualTo("True");
+    assertThat(scenario.condition("Stalled").message())
+        .contains("data-config-0 is Terminating", "docs/runbooks/pvc-deleted.md");
+    cluster.names.pods(deleted).forEach(cluster.disks::keepVolume);
+    scenario.stepsUntilRest();
+    assertThat(cluster.voters()).map(voter -> voter.id).isEqualTo(members);
+  }
+
+  @Test
+  void anIsolatedMemberIsReplacedIfAQuorumHasSoundPvcs() {
+    VolumeScenario scenario = isolatedAfterAdoption(3);
+    scenario.cluster.disks.deleteByHand("config-0");
+
+    assertThat(scenario.stepsUntilRest())
+        .containsSubsequence(
+            "DeletePod config-1",
+            "DeletePod config-2",
+            "DeletePod config-0",
+            "AddLearner config-0");
+  }
+
+  private static VolumeScenario isolatedAfterAdoption(int replicas) {
+    VolumeScenario scenario = new VolumeScenario(replicas);
+    ModelCluster cluster = scenario.cluster;
+    scenario.run(1);
+    cluster.deleteAndApplyAgain();
+    cluster.adoptExisting = true;
+    scenario.runUntil(() -> cluster.pods.size() == replicas);
+    assertThat(cluster.pods.values()).allMatch(pod -> pod.template().isIsolated());
+    return scenario;
   }
 
   @Test
