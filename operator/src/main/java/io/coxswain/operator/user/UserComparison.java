@@ -205,10 +205,11 @@ final class UserComparison {
   private List<AuthChange> changes(UserSpec user, Login login) {
     String role = MANAGED_ROLE_PREFIX + user.name();
     List<AuthChange> changes = new ArrayList<>();
+    // Create the role first, because a removal finds the operator's users by their roles.
+    addPermissionChanges(role, RolePermissions.of(user), changes);
     if (user.name().equals(UserSpec.ROOT)) {
       ensureRootUser(changes);
     }
-    addPermissionChanges(role, RolePermissions.of(user), changes);
     List<String> roles = wantedRoles(user);
     addLoginChanges(login, roles, changes);
     deleteUnusedMarkers(user, login, changes);
@@ -339,10 +340,23 @@ final class UserComparison {
         .sorted();
   }
 
+  /// Whether the operator created a user under its name in the spec, and stopped before it granted
+  /// the role. Such a user has a certificate or a provided password.
+  private boolean isUnfinishedUnderOwnName(String user) {
+    AuthState.User existing = store.users().get(user);
+    return existing != null
+        && existing.roles().isEmpty()
+        && usernames(store, user).findAny().isEmpty()
+        && (!existing.hasPassword() || !PasswordMarker.stored(store, user).isEmpty());
+  }
+
   private void planRemoval(String user) {
     List<AuthChange> changes = new ArrayList<>();
     Stream.concat(usernames(store, user), unfinishedUsernames(user))
         .forEach(name -> changes.add(new AuthChange.DeleteUser(name)));
+    if (isUnfinishedUnderOwnName(user)) {
+      changes.add(new AuthChange.DeleteUser(user));
+    }
     AuthState.User operator = store.users().get(UserSpec.ROOT);
     if (user.equals(UserSpec.ROOT)
         && operator != null
