@@ -14,9 +14,10 @@ final class StandbyStatuses {
   private StandbyStatuses() {}
 
   /// Computes `status.standby`. After `spec.standby` is removed, the field remains while the
-  /// operator needs it to find the replicator's objects or to keep inherited users.
+  /// operator needs it to find the replicator's objects or to tell inherited users from those that
+  /// it must delete.
   static @Nullable StandbyStatus of(ClusterView view) {
-    if (view.spec().standby() == null && !mayHaveReplicator(view) && !mayHaveInheritedUsers(view)) {
+    if (view.spec().standby() == null && !mayHaveReplicator(view) && !mayHaveUnlistedUsers(view)) {
       return null;
     }
     Role role = Standbys.role(view).orElse(null);
@@ -39,10 +40,8 @@ final class StandbyStatuses {
         || view.objects().stream().anyMatch(found -> found.name().equals(name) && view.owns(found));
   }
 
-  private static boolean mayHaveInheritedUsers(ClusterView view) {
+  private static boolean mayHaveUnlistedUsers(ClusterView view) {
     return InheritedUsers.wasPaired(view)
-        && view.lastKnownAuth()
-            .map(store -> !InheritedUsers.of(view, store).isEmpty())
-            .orElse(true);
+        && view.lastKnownAuth().map(store -> InheritedUsers.hasUnlisted(view, store)).orElse(true);
   }
 }

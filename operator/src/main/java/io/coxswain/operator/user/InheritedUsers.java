@@ -32,6 +32,12 @@ public final class InheritedUsers {
     return UserComparison.managedUsers(store).filter(user -> !declared.contains(user)).toList();
   }
 
+  /// Whether the store has users that the spec lacks: inherited ones, or ones that await deletion.
+  public static boolean hasUnlisted(ClusterView view, AuthState store) {
+    List<String> listed = view.spec().wantedUsers().stream().map(UserSpec::name).toList();
+    return !UserComparison.managedUsers(store).allMatch(listed::contains);
+  }
+
   /// Whether the status, or a PVC in place of a lost status, records a primary and standby pair.
   public static boolean wasPaired(ClusterView view) {
     return view.status().standby() != null || RetainedStatus.onVolumes(view).paired();

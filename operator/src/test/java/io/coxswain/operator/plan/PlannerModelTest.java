@@ -19,7 +19,8 @@ class PlannerModelTest {
   /// that held up a rolling update, a scale-down that left only Terminating PVCs, a surplus learner that held up a migration, a learner whose pod predated TLS, a task that
   /// succeeded on a Terminating PVC and ran again, a PVC that the model released under a restore pod, two rolling
   /// updates that held back the pod which the quorum needed, a recovery from a learner that destroyed the only voter's PVC, leadership that
-  /// went back and forth between a restart and a removal, and an isolated member on a Terminating PVC.
+  /// went back and forth between a restart and a removal, an isolated member on a Terminating PVC, users that outlived spec.standby, and a user
+  /// that was left without a role.
   private static final List<Long> FOUND =
       List.of(
           -3330898044855224063L,
@@ -40,6 +41,8 @@ class PlannerModelTest {
           1798800286L,
           1798801397L,
           1799414014L,
+          1799414272L,
+          1799414362L,
           8474325658650447622L,
           -1359961686691187787L,
           -6905381226221752020L);

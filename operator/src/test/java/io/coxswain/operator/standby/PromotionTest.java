@@ -125,6 +125,17 @@ class PromotionTest {
   }
 
   @Test
+  void aPrimaryDeletesAllUsersThatItsSpecDropsAlongWithThePair() {
+    pair.auth("users: [{name: ann}, {name: bob}, {name: shop}]");
+    pair.start(Role.PRIMARY);
+    pair.auth("users: []");
+    cluster.helpers.standby = null;
+    pair.run();
+    assertThat(cluster.users.state().roles()).containsOnlyKeys("coxswain", "coxswain:root");
+    assertThat(cluster.status.standby()).isNull();
+  }
+
+  @Test
   void aFencedClusterNeedsForceAndUnfence() {
     pair.start(Role.FENCED);
     assertThat(pair.task("promote: {force: true}")).startsWith("REJECTED").contains("--unfence");
