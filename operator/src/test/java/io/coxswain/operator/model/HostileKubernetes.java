@@ -151,11 +151,15 @@ public final class HostileKubernetes implements LongConsumer {
           pods.stream().allMatch(this::hasTheVolumeOfTheSpec), "a volume is not that of the spec");
       require(!cluster.disks.isAnyTerminating(), "a member still runs on a Terminating PVC");
       require(world.acts.litter().isEmpty(), "the volume of a removed member is left");
-      require(
-          cluster.users.fit(cluster.spec()),
-          "the users are not those of the spec: " + cluster.users);
-      require(
-          cluster.tenants.fitTheSpec(), "the limits are not those of the spec: " + cluster.tenants);
+      require(cluster.users.include(cluster.spec()), "a user is missing: " + cluster.users);
+      if (!cluster.lostStatusOfAPair) {
+        require(
+            cluster.users.fit(cluster.spec()),
+            "the users are not those of the spec: " + cluster.users);
+        require(
+            cluster.tenants.fitTheSpec(),
+            "the limits are not those of the spec: " + cluster.tenants);
+      }
       require(cluster.users.knowThePasswordsIn(cluster), "a Secret has a wrong password");
     }
 

@@ -193,6 +193,9 @@ public final class ModelCluster {
   public long usedBytes = 1 << 20;
   public Optional<Long> growthBytesPerHour = Optional.empty();
   public StoreClusterStatus status = StoreClusterStatus.UNWRITTEN;
+
+  /// Whether the status was lost while `spec.standby` was set. The operator then keeps all users, because they may be inherited.
+  boolean lostStatusOfAPair;
   public MemberId clusterId = new MemberId(0xc0);
 
   /// The annotation by which the user accepts another cluster.
@@ -438,9 +441,7 @@ public final class ModelCluster {
     genesis = Optional.empty();
     membersConfig = Map.of();
     minAvailable = 0;
-    status = StoreClusterStatus.UNWRITTEN;
-    restartOperator();
-    setVersion++;
+    applyAgain();
   }
 
   /// `kubectl delete stc config --cascade=orphan`, and its file applied again: everything runs on, and belongs to nobody.
@@ -449,6 +450,11 @@ public final class ModelCluster {
     Stream.concat(objects.keySet().stream(), setReplicas.map(_ -> SET).stream())
         .toList()
         .forEach(key -> objects.put(key, orphan(key)));
+    applyAgain();
+  }
+
+  private void applyAgain() {
+    lostStatusOfAPair |= helpers.standby != null;
     status = StoreClusterStatus.UNWRITTEN;
     restartOperator();
     setVersion++;

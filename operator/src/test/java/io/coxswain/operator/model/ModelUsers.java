@@ -168,12 +168,19 @@ public final class ModelUsers {
   boolean fit(StoreClusterSpec spec) {
     Set<String> wanted =
         spec.wantedUsers().stream().map(UserSpec::name).collect(Collectors.toSet());
-    return users.keySet().stream()
-            .map(ModelUsers::withoutTime)
-            .collect(Collectors.toSet())
-            .equals(wanted)
+    return names().equals(wanted)
         && roles.isEmpty() == wanted.isEmpty()
         && enabled == (spec.auth() != null && spec.auth().judgesCallers());
+  }
+
+  /// Whether the users of a spec exist, and authentication is enabled if the spec asks for it.
+  boolean include(StoreClusterSpec spec) {
+    return spec.wantedUsers().stream().map(UserSpec::name).allMatch(names()::contains)
+        && (enabled || spec.auth() == null || !spec.auth().judgesCallers());
+  }
+
+  private Set<String> names() {
+    return users.keySet().stream().map(ModelUsers::withoutTime).collect(Collectors.toSet());
   }
 
   /// Whether everybody gets in with the password in his Secret.
