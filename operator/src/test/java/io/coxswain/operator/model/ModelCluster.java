@@ -196,6 +196,7 @@ public final class ModelCluster {
 
   /// Whether the status was lost while `spec.standby` was set. The operator then keeps all users, because they may be inherited.
   boolean lostStatusOfAPair;
+
   public MemberId clusterId = new MemberId(0xc0);
 
   /// The annotation by which the user accepts another cluster.
