@@ -73,6 +73,9 @@ public record RefusedObjects(Map<ObjectView.Key, String> errors) {
               && kind.equals("ConfigMap")
               && (hasUnstartedMember(situation)
                   || Restores.restoreAwaitingActivation(situation.view()).isPresent());
+      // Only the members ConfigMap keeps a copy's old data from starting once its isolation ends.
+      case Step.RecordOrigin _ ->
+          kind.equals("ConfigMap") && Restores.hasReplacedCopy(situation.view());
       case Step.RecordInitialMembers _,
           Step.BeginRecovery _,
           Step.BeginTask _,
@@ -98,7 +101,6 @@ public record RefusedObjects(Map<ObjectView.Key, String> errors) {
           Step.ConfigureSpace _,
           Step.DeleteVolume _,
           Step.AdoptVolume _,
-          Step.RecordOrigin _,
           Step.GrowVolume _ ->
           false;
     };

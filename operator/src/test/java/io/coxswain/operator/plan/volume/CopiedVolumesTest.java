@@ -14,6 +14,7 @@ import io.coxswain.operator.model.ModelWorld;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.view.VolumeOrigin;
 import io.coxswain.operator.view.VolumeView;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -98,6 +99,26 @@ class CopiedVolumesTest {
     world.run(400);
 
     assertThat(world.decide().conditionReason()).isEqualTo(Reason.COPIED_VOLUME);
+    assertThat(world.acts.crimes()).isEmpty();
+  }
+
+  @Test
+  void aCopyStaysIsolatedUntilTheMembersConfigMapNamesTheNewCluster() {
+    ModelCluster cluster = copyOf(3, false, true);
+    ModelWorld world = new ModelWorld(cluster);
+    world.run(120);
+    cluster.refusedKinds.add("ConfigMap");
+    cluster.copies.asNewCluster = true;
+    world.run(60);
+
+    cluster.setReplicas = Optional.of(3);
+    world.run(30);
+
+    assertThat(world.acts.crimes()).isEmpty();
+    assertThat(cluster.setTemplate.isIsolated()).isTrue();
+    assertThat(world.decide().conditionReason()).isEqualTo(Reason.OBJECTS_REFUSED);
+    cluster.refusedKinds.clear();
+    assertThat(world.settle()).isTrue();
     assertThat(world.acts.crimes()).isEmpty();
   }
 
