@@ -21,6 +21,12 @@ public final class ModelCopies {
   /// The UIDs of the pods that a backup tool has started.
   private final Set<String> copiedPods = new HashSet<>();
 
+  /// The UIDs of the pods that the copied StatefulSet has created. No operator can isolate them.
+  private final Set<String> podsOfCopiedSet = new HashSet<>();
+
+  /// When the cluster was last copied. Earlier observations are of the original.
+  long copiedMillis;
+
   ModelCopies(ModelCluster cluster) {
     this.cluster = cluster;
   }
@@ -28,14 +34,19 @@ public final class ModelCopies {
   /// From now on, the model is a copy of the PVCs and Secrets, with a StoreCluster that has no status.
   public void copyVolumes() {
     cluster.deleteAndApplyAgain();
-    original = Optional.of(new ClusterNames("production", cluster.names.name()));
+    becomeCopy();
   }
 
   /// Like [#copyVolumes], but the StatefulSet and its pods are copied too.
   public void copyNamespace() {
     cluster.deleteAloneAndApplyAgain();
-    original = Optional.of(new ClusterNames("production", cluster.names.name()));
+    becomeCopy();
     cluster.pods.values().forEach(pod -> copiedPods.add(pod.uid()));
+  }
+
+  private void becomeCopy() {
+    original = Optional.of(new ClusterNames("production", cluster.names.name()));
+    copiedMillis = cluster.upMillis;
   }
 
   public boolean isCopy() {
@@ -73,11 +84,15 @@ public final class ModelCopies {
   }
 
   void demandIsolation() {
+    if (cluster.objects.containsKey(ModelCluster.SET)) {
+      cluster.pods.values().forEach(pod -> podsOfCopiedSet.add(pod.uid()));
+    }
     cluster.pods.forEach((name, pod) -> {
       if (isCopy()
           && cluster.runs(name)
           && !pod.template().isIsolated()
           && !isCopiedPod(pod)
+          && !podsOfCopiedSet.contains(pod.uid())
           && cluster.member(name).filter(member -> member.started).isPresent()) {
         cluster.acts.crimes.add("let the copy on %s contact the original".formatted(name));
       }

@@ -60,6 +60,7 @@ final class ModelVolumeFaults {
   }
 
   /// Only under a pod that runs and stays, and not during a quorum recovery: otherwise no operator could keep the data.
+  /// The operator does not protect a copy, whose original has the data.
   private String deleteClaim() {
     String pod = cluster.names.pod(random.nextInt(3));
     boolean stays = cluster.names.pods(cluster.setReplicas.orElse(0)).contains(pod);
@@ -69,6 +70,7 @@ final class ModelVolumeFaults {
             && cluster.status.openRecovery().isEmpty();
     if (!stays
         || !serves
+        || cluster.copies.isCopy()
         || !cluster.runs(pod)
         || cluster.member(pod).filter(member -> member.started).isEmpty()
         || !cluster.disks.isWritten(pod)
@@ -107,7 +109,7 @@ final class ModelVolumeFaults {
     return "the data has 450Mi, and the volume of %s has %s".formatted(pod, SIZES.getFirst());
   }
 
-  /// Somebody deletes a PVC and its pod. A quorum keeps the data.
+  /// Somebody deletes a PVC and its pod. A quorum keeps the data, except in a copy, which starts from one PVC.
   private String recreateClaim() {
     String pod = cluster.names.pod(random.nextInt(3));
     boolean calm =
@@ -115,6 +117,7 @@ final class ModelVolumeFaults {
             && cluster.status.operation() == null
             && cluster.status.openRecovery().isEmpty();
     if (!calm
+        || cluster.copies.isCopy()
         || cluster.replicas < 3
         || cluster.healthyVoters() < 3
         || cluster.disks.fullCopies() < cluster.voters().size()

@@ -112,6 +112,7 @@ public final class ModelWorld {
     // follows its read.
     ClusterView old =
         seen.filter(_ -> seenMillis > cluster.disks.lastDeletedMillis)
+            .filter(_ -> seenMillis > cluster.copies.copiedMillis)
             .orElseGet(() -> ModelViews.of(cluster));
     acts.fresh = false;
     cluster.requests.wire = ModelWire.sound();
