@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /// An S3 server on this machine that pods reach, with the bucket `backups`: SeaweedFS where `weed` is on the PATH, else gofakes3, which checks no credentials.
 final class S3Server implements AutoCloseable {
-  private static final int PORT = 18333;
+  /// Each local test cluster has its own port. Otherwise a test would use the server of another cluster's test.
+  private static final int PORT =
+      18333 + Integer.parseInt(System.getenv().getOrDefault("COXSWAIN_TESTBED", "0"));
 
   final boolean checksCredentials = Commands.run("sh", "-c", "command -v weed").exitCode() == 0;
   private final Path directory;
