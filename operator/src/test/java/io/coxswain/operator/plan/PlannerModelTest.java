@@ -12,6 +12,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PlannerModelTest {
   private static final int SEEDS = Tier.choose(15, 300);
 
+  /// `-Dcoxswain.from=S` draws other seeds.
+  private static final long SOURCE = Long.getLong("coxswain.from", 4711);
+
   /// Seeds that have found a fault: members that waited for each other after a quorum was given up, one that restarted too soon after a
   /// pass that failed, a volume that was made while its member was on its way out, and left there, a survivor without data, a claim that
   /// was being deleted when its StoreCluster went, a member that started without its name in the list, a disruption budget of an
@@ -50,7 +53,7 @@ class PlannerModelTest {
   static Stream<Long> seeds() {
     String one = System.getProperty("coxswain.seed", "");
     return one.isBlank()
-        ? Stream.concat(FOUND.stream(), new Random(4711).longs(count()).boxed())
+        ? Stream.concat(FOUND.stream(), new Random(SOURCE).longs(count()).boxed())
         : Stream.of(Long.valueOf(one));
   }
 
