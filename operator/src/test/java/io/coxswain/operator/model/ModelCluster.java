@@ -49,7 +49,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Kubernetes and a store, in memory. Tests change it directly or run its operator.
@@ -193,10 +192,7 @@ public final class ModelCluster {
   public long usedBytes = 1 << 20;
   public Optional<Long> growthBytesPerHour = Optional.empty();
   public StoreClusterStatus status = StoreClusterStatus.UNWRITTEN;
-
-  /// Whether the status was lost while `spec.standby` was set. The operator then keeps all users, because they may be inherited.
-  boolean lostStatusOfAPair;
-
+  final ModelDeletion deletion = new ModelDeletion(this);
   public MemberId clusterId = new MemberId(0xc0);
 
   /// The annotation by which the user accepts another cluster.
@@ -239,7 +235,7 @@ public final class ModelCluster {
   public long electionMillis = 1000;
   public final ModelTuning tuning = new ModelTuning();
   public long upMillis = 1_000_000;
-  private int nextId = 1;
+  int nextId = 1;
 
   public ModelCluster(String name, String uid) {
     this.names = new ClusterNames("demo", name);
@@ -428,51 +424,12 @@ public final class ModelCluster {
 
   /// `kubectl delete stc config` by mistake, and its file applied again: only the volumes and Secrets are left.
   public void deleteAndApplyAgain() {
-    disks.disown();
-    members.forEach(member -> member.up = false);
-    leader = Optional.empty();
-    pods.clear();
-    podReady.clear();
-    objects.values().removeIf(object -> !object.orphan() || !object.kind().equals("Secret"));
-    secrets.keySet().removeIf(name -> !objects.containsKey(new ObjectView.Key("Secret", name)));
-    objects.replaceAll((key, _) -> orphan(key));
-    setReplicas = Optional.empty();
-    orphaned = false;
-    setMadeFrom = Optional.empty();
-    genesis = Optional.empty();
-    membersConfig = Map.of();
-    minAvailable = 0;
-    applyAgain();
+    deletion.cascadeAndApplyAgain();
   }
 
   /// `kubectl delete stc config --cascade=orphan`, and its file applied again: everything runs on, and belongs to nobody.
   public void deleteAloneAndApplyAgain() {
-    disks.disown();
-    Stream.concat(objects.keySet().stream(), setReplicas.map(_ -> SET).stream())
-        .toList()
-        .forEach(key -> objects.put(key, orphan(key)));
-    applyAgain();
-  }
-
-  private void applyAgain() {
-    lostStatusOfAPair |= helpers.standby != null;
-    status = StoreClusterStatus.UNWRITTEN;
-    restartOperator();
-    setVersion++;
-  }
-
-  private ObjectView orphan(ObjectView.Key key) {
-    Optional<String> label =
-        Optional.of(ModelStorage.EARLIER_UID).filter(_ -> key.kind().equals("Secret"));
-    return new ObjectView(
-        key.kind(),
-        key.name(),
-        "uid-of-" + key.name(),
-        "rv-" + nextId++,
-        label,
-        true,
-        Optional.empty(),
-        List.of());
+    deletion.orphanAndApplyAgain();
   }
 
   /// `etcdctl member add --learner`, for a pod of ours.
