@@ -2,8 +2,10 @@ package io.coxswain.e2e;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -11,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// An S3 server on this machine that pods reach, with the bucket `backups`: SeaweedFS where `weed` is on the PATH, else gofakes3, which checks no credentials.
 final class S3Server implements AutoCloseable {
   /// Each local test cluster has its own port. Otherwise a test would use the server of another cluster's test.
-  private static final int PORT =
-      18333 + Integer.parseInt(System.getenv().getOrDefault("COXSWAIN_TESTBED", "0"));
+  private static final int PORT = 18333 + testClusterNumber();
 
   final boolean checksCredentials = Commands.run("sh", "-c", "command -v weed").exitCode() == 0;
   private final Path directory;
@@ -22,7 +23,25 @@ final class S3Server implements AutoCloseable {
   S3Server(KubernetesClient kubernetes, Path directory) throws IOException {
     this.directory = directory;
     url = urlForPodsOf(kubernetes);
+    requireFreePort();
     start();
+  }
+
+  private static int testClusterNumber() {
+    String number = System.getenv().getOrDefault("COXSWAIN_TESTBED", "");
+    return number.isEmpty() ? 0 : Integer.parseInt(number);
+  }
+
+  /// Without this check, the test would use whichever server has the port.
+  private static void requireFreePort() throws IOException {
+    try {
+      new ServerSocket(PORT).close();
+    } catch (BindException e) {
+      throw new IOException(
+          "another process listens on the S3 server's port %d. Stop it, or change COXSWAIN_TESTBED."
+              .formatted(PORT),
+          e);
+    }
   }
 
   /// The server's URL in the network of one local test cluster.
