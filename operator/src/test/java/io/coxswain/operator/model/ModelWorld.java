@@ -295,8 +295,8 @@ public final class ModelWorld {
       cluster.volumes.keySet().removeAll(kept);
       named(decision, "delete pod (\\S+)").forEach(cluster::deletePod);
     }
-    // An isolated member can neither restart on a Terminating PVC nor send its data to a new
-    // member.
+    // An isolated member cannot restart on a Terminating PVC, and it never becomes ready, so the
+    // operator cannot replace it.
     named(decision, "on hold: .* restarting (\\S+) so that it reaches its peers")
         .forEach(cluster.disks::keepVolume);
     if (decision.text().contains("adoptAsNewCluster")) {
