@@ -160,7 +160,10 @@ final class RedirectPolicy {
     return switch (call.client()) {
       // A needless rejection can fail a call that is retried only once. Do not reject it while this
       // member is expected to recover soon.
-      case GO, JAVA -> !call.isRetriedOnce() || !recovery.isOpen(nowNanos);
+      case JAVA -> !recovery.isOpen(nowNanos);
+      // A firewall can refuse connections for hours. If the others are down instead, the retry
+      // comes back and is served. Unlike a Java client, a Go client cannot disable that retry.
+      case GO -> !call.isRetriedOnce() || quorumDown || !recovery.isOpen(nowNanos);
       // Patroni reopens a rejected watch on the same member. Its watch moves only after another
       // request has switched endpoints.
       case PATRONI -> kind != CallKind.WATCH;

@@ -298,6 +298,33 @@ class RedirectPolicyTest {
     assertJavaWaitsFor(Duration.ofSeconds(10));
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"READ", "STREAMED_READ", "WRITE", "LOGIN", "WATCH", "KEEP_ALIVE"})
+  void goCallsLeaveAMemberWhosePeersRefuseConnections(CallKind kind) {
+    member.health = member.health.toBuilder().setQuorumRefuses(true).build();
+    policy.tick(now);
+
+    assertThat(decide(go(kind, false, 1))).isIn(REJECT, REJECT_SLOWLY);
+  }
+
+  @Test
+  void aStreamedReadOutlastsARestartOfTheOtherMembers() {
+    slowDown(Sickness.NONE);
+    policy.tick(now);
+    isolate();
+    member.health = member.health.toBuilder().setQuorumRefuses(true).build();
+    policy.tick(now);
+    Attempt read = go(CallKind.STREAMED_READ, false, 1);
+    assertThat(policy.shouldHold(read.call(), now)).isTrue();
+    assertThat(decide(read)).isEqualTo(REJECT);
+
+    assertThat(decide(read)).isEqualTo(READMIT);
+    assertThat(aborts(read, READMIT, Duration.ofMinutes(1), Drain.NONE)).isFalse();
+
+    member.health = member.health.toBuilder().setQuorumRefuses(false).build();
+    assertThat(decide(go(CallKind.STREAMED_READ, false, 2))).isEqualTo(SERVE);
+  }
+
   @Test
   void aMemberThatHasJustFoundALeaderLetsJavaCallsWait() {
     now += Duration.ofMinutes(1).toNanos();
