@@ -98,6 +98,8 @@ final class Worlds implements AutoCloseable {
       try {
         world.run();
       } catch (Throwable failure) {
+        // A long search can be stopped before it reports.
+        System.out.printf("The world of seed %d failed: %s%n", seed, failure);
         synchronized (this) {
           failures.put(seed, failure);
         }
