@@ -8,6 +8,8 @@ import io.coxswain.history.kv.Event;
 import io.coxswain.history.watch.KeyRange;
 import io.coxswain.trials.TrialFailed;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +25,8 @@ public final class Events {
 
   /// The events from one revision to another, both included; both must exist.
   ///
-  /// @throws TrialFailed if the watch ends before
+  /// @throws StatusRuntimeException if the member is unavailable. A sick member ends its watches.
+  /// @throws TrialFailed if the watch ends early for another reason
   public static List<Event> between(MemberProcess member, long from, long through) {
     if (from > through) {
       return List.of();
@@ -36,9 +39,13 @@ public final class Events {
           Translation.watch(io.coxswain.history.watch.WatchRequest.from(KeyRange.all(), from)));
       return collector.all.orTimeout(SECONDS_MAX, TimeUnit.SECONDS).join();
     } catch (CompletionException failure) {
+      if (failure.getCause() instanceof StatusRuntimeException ended
+          && ended.getStatus().getCode() == Status.Code.UNAVAILABLE) {
+        throw ended;
+      }
       throw new TrialFailed(
-          "%s did not tell what happened from revision %d to %d"
-              .formatted(member.name(), from, through),
+          "%s did not send the events from revision %d to %d: %s"
+              .formatted(member.name(), from, through, failure.getCause()),
           failure);
     } finally {
       channel.shutdownNow();
