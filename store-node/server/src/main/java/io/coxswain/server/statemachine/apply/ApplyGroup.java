@@ -154,9 +154,15 @@ final class ApplyGroup implements AutoCloseable {
     chunked = true;
   }
 
-  /// Returns the number of changes, excluding those written in chunks.
-  int changeCount() {
-    return revisions.stream().mapToInt(revision -> revision.changes().size()).sum();
+  /// Returns the total [Change#compactionWeight()] of the changes, excluding those written in chunks.
+  int compactionWeight() {
+    int weight = 0;
+    for (AppliedRevision revision : revisions) {
+      for (Change change : revision.changes()) {
+        weight += change.compactionWeight();
+      }
+    }
+    return weight;
   }
 
   /// Returns the chunk writer for one transaction.

@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 /// batch, so each entry takes effect exactly once.
 public final class ReplicatedState implements StateMachine {
   /// The minimum number of records that compaction scans with each applied group of entries.
-  /// Compaction scans two more records for each change in the group, so that it outpaces the
+  /// Compaction also scans twice as much as the group has written, so that it outpaces the
   /// writes. The minimum is small because each record delays the responses to the group's clients
   /// by about 5 us.
   private static final int COMPACTION_RECORDS_MIN = 20;
@@ -242,7 +242,7 @@ public final class ReplicatedState implements StateMachine {
       return;
     }
     if (kv.isCompactionPending()) {
-      kv.compactStep(group.undoableBatch(), COMPACTION_RECORDS_MIN + 2 * group.changeCount());
+      kv.compactStep(group.undoableBatch(), COMPACTION_RECORDS_MIN + 2 * group.compactionWeight());
     }
     write(group);
     group.notifyWatchers(watchers);

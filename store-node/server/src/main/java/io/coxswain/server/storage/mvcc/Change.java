@@ -77,6 +77,11 @@ public final class Change {
     return (long) keyValue.getSerializedSize() + previousBytes;
   }
 
+  /// Returns how many records this change counts as in [KvWrites#compactStep].
+  public int compactionWeight() {
+    return ReadCost.smallRecordsPer(keyValue.getSerializedSize());
+  }
+
   /// Returns the memory that this change uses until it is written.
   public long memoryBytesUntilWritten() {
     return OVERHEAD_BYTES + retainedBytes();

@@ -41,12 +41,14 @@ final class Compaction {
     try (StateStore.View view = store.view();
         Cursor cursor = view.scanUncached(Family.HISTORY, from, end)) {
       long keyBytes = 0;
-      for (int i = 0; i < recordsMax && keyBytes < KEY_BYTES_MAX; i++) {
+      long records = 0;
+      while (records < recordsMax && keyBytes < KEY_BYTES_MAX) {
         if (!cursor.next()) {
           return counters.sweptTo(new Revision(target + 1, 0));
         }
         HistoryKey at = HistoryKey.decode(cursor.key());
         HistoryRecord record = HistoryRecord.decode(cursor.value());
+        records += ReadCost.smallRecordsPer(record.keyValue().getSerializedSize());
         boolean dropTombstone = at.tombstone() && at.revision().main() < target;
         if (dropTombstone || !record.previousRevision().equals(Revision.NONE)) {
           byte[] key = record.keyValue().getKey().toByteArray();

@@ -43,7 +43,8 @@ public interface KvWrites {
   /// Adds deletions of compacted records to a batch, either while idle or along with a group of
   /// entries. No reader can see these records, so members need not progress at the same pace.
   ///
-  /// @param recordsMax the maximum number of records to scan; must be positive
+  /// @param recordsMax the number of records after which the scan ends; must be positive. A large
+  ///     record counts as several, because the scan reads its value.
   /// @return whether more records remain to be deleted
   boolean compactStep(StateStore.Batch batch, int recordsMax);
 

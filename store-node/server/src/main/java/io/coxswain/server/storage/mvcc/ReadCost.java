@@ -25,6 +25,11 @@ public record ReadCost(long bytes, long nanos) {
     return VALUE_NANOS + VALUE_BYTE_NANOS * storedBytes;
   }
 
+  /// Returns how many small records take as long to read as one of this size, which is at least 1.
+  static int smallRecordsPer(int storedBytes) {
+    return Math.toIntExact(nanosOfValue(storedBytes) / VALUE_NANOS);
+  }
+
   public ReadCost minus(ReadCost spent) {
     return new ReadCost(bytes - spent.bytes, nanos - spent.nanos);
   }

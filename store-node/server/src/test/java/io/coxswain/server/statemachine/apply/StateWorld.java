@@ -46,6 +46,7 @@ public final class StateWorld implements AutoCloseable {
   private final WaitingClients callers;
   private final UnaryOperator<StateStore> around;
   private final List<String> watched = new ArrayList<>();
+  private final StoreStats stats = new StoreStats();
   private StateStore store;
   private MvccStore kv;
   private LeaseStore leases;
@@ -71,7 +72,7 @@ public final class StateWorld implements AutoCloseable {
 
   private void open() throws IOException {
     store = around.apply(stores.open("state"));
-    kv = MvccStore.open(store, new StoreStats(), MemoryPlan.DEFAULT, LeaseRecords::reattach);
+    kv = MvccStore.open(store, stats, MemoryPlan.DEFAULT, LeaseRecords::reattach);
     leases = new LeaseStore(() -> {}, MemoryPlan.DEFAULT);
     state =
         ReplicatedState.open(
@@ -128,6 +129,10 @@ public final class StateWorld implements AutoCloseable {
 
   public MvccStore kv() {
     return kv;
+  }
+
+  StoreStats stats() {
+    return stats;
   }
 
   LeaseStore leases() {

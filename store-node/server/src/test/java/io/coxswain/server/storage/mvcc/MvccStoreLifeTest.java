@@ -238,7 +238,7 @@ class MvccStoreLifeTest {
     }
     member.compact(member.kv().currentRevision());
 
-    boolean more = member.apply(batch -> member.kv().compactStep(batch, 250));
+    boolean more = member.apply(batch -> member.kv().compactStep(batch, 10_000));
 
     assertThat(more).isTrue();
     assertThat(historyOnDisk()).hasSize(12 - 8);
