@@ -3,10 +3,10 @@ package io.coxswain.trials.workload;
 import com.google.protobuf.ByteString;
 import io.coxswain.api.etcd.KVGrpc;
 import io.coxswain.api.etcd.PutRequest;
-import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.SpeedTargets;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +61,8 @@ public final class LatencyLoad {
   }
 
   public LatencyLoad(int port, int size, int valueBytes) {
-    channel = MemberProcess.connect(port);
+    // Keep gRPC's default retry, because a member that stalls for a moment refuses a call once.
+    channel = NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().build();
     clients =
         IntStream.range(0, size)
             .mapToObj(client ->
