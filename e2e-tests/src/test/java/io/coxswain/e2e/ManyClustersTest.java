@@ -55,8 +55,8 @@ class ManyClustersTest {
         try {
           play(kubernetes, stores);
         } finally {
-          // Only while the node is there do its pods end.
-          TestBed.kubectl("delete", "namespace", NAMESPACE);
+          // Kubernetes needs many minutes for so many objects, and finishes in the background.
+          TestBed.kubectl("delete", "namespace", NAMESPACE, "--wait=false");
         }
       } finally {
         route(kubernetes, "delete");
