@@ -141,7 +141,7 @@ final class CheckedClient {
     private final long appliedAtStart;
     private final long committedAtStart = log.index();
     private final List<Message> responses = new ArrayList<>();
-    private final boolean diskWasLow;
+    private boolean diskWasLow;
 
     Exchange(
         SimulatedHost host,
@@ -162,6 +162,11 @@ final class CheckedClient {
     @Override
     public void onMessage(Message response) {
       responses.add(response);
+    }
+
+    @Override
+    public void onClosedByMember() {
+      diskWasLow |= member.space().quorumLacksSpace();
     }
 
     @Override
@@ -201,8 +206,7 @@ final class CheckedClient {
         return true;
       }
       WireError error = errorOf(status);
-      return LOCAL_ERRORS.contains(error)
-          || (error == WireError.NO_SPACE && (diskWasLow || member.space().quorumLacksSpace()));
+      return LOCAL_ERRORS.contains(error) || (error == WireError.NO_SPACE && diskWasLow);
     }
 
     private WireError errorOf(Status status) {

@@ -43,6 +43,9 @@ public final class SimulatedCall {
   public interface Receiver {
     void onMessage(Message response);
 
+    /// The member closes the call. The client learns of it later, in [#onClose].
+    default void onClosedByMember() {}
+
     /// Called once, and last.
     void onClose(Status status);
   }
@@ -171,6 +174,7 @@ public final class SimulatedCall {
     public void close(Status status, Metadata trailers) {
       Preconditions.checkState(!closed, "the call is closed");
       closed = true;
+      receiver.onClosedByMember();
       toClient(() -> {
         if (!ended) {
           ended = true;
