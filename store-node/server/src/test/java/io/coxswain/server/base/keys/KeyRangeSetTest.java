@@ -34,6 +34,10 @@ class KeyRangeSetTest {
     "x,   '\0', true",
     "w,   '\0', false",
     "z,   '',  true",
+    "b,   a,   true",
+    "b,   b,   true",
+    "c,   a,   false",
+    "c,   c,   false",
   })
   void grantsThatMeetAllowWhatNoneDoesAlone(String key, String rangeEnd, boolean allowed) {
     KeyRangeSet ranges =
