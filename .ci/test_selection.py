@@ -159,6 +159,8 @@ class ProjectTest(unittest.TestCase):
         self.assertLessEqual({"maven/full/server-processes", "fault/chaos-short", "fault/upgrade", "fault/disks", "e2e/FirstLight"}, selected)
         self.assertNotIn("maven/full/operator", selected)
 
-    def test_the_checks_with_three_nodes_come_last(self) -> None:
-        with_three = ["COXSWAIN_TESTBED_NODES=3" in check.command for check in PROJECT.checks]
+    def test_the_checks_that_change_the_test_cluster_come_last(self) -> None:
+        *shared, last = PROJECT.checks
+        with_three = ["COXSWAIN_TESTBED_NODES=3" in check.command for check in shared]
         self.assertEqual(with_three, sorted(with_three))
+        self.assertEqual(last.command, "deploy/local/down && e2e-tests/run ManyClustersTest")
