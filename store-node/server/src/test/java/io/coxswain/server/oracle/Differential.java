@@ -101,6 +101,9 @@ public final class Differential {
           String expected = play(theirs, steps.get(i), "etcd", sides);
           String actual = play(ours, steps.get(i), "Coxswain", sides);
           if (onlyEtcdDeniesAnEmptyRange(steps.get(i), expected, actual)) {
+            System.out.printf(
+                "seed %d ends after %d of %d steps, because only etcd denied an empty range: %s%n",
+                seed, i + 1, steps.size(), steps.get(i).line());
             break; // The rest of a transaction may have changed the keys on our side.
           }
           sides.compare("", expected, actual);
