@@ -1,18 +1,11 @@
 package io.coxswain.server.oracle;
 
-import com.google.protobuf.Message;
-import io.coxswain.api.error.WireError;
-import io.coxswain.api.etcd.Compare;
-import io.coxswain.api.etcd.DeleteRangeRequest;
 import io.coxswain.api.etcd.MaintenanceGrpc;
-import io.coxswain.api.etcd.RangeRequest;
 import io.coxswain.api.etcd.StatusRequest;
 import io.coxswain.harness.Poller;
-import io.coxswain.server.base.keys.KeyRange;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -98,15 +91,10 @@ public final class Differential {
       try (Player theirs = new Player(sides.urls().getFirst(), authenticated);
           Player ours = new Player(sides.urls().getLast(), authenticated)) {
         for (int i = 0; i < steps.size(); i++) {
-          String expected = play(theirs, steps.get(i), "etcd", sides);
-          String actual = play(ours, steps.get(i), "Coxswain", sides);
-          if (onlyEtcdDeniesAnEmptyRange(steps.get(i), expected, actual)) {
-            System.out.printf(
-                "seed %d ends after %d of %d steps, because only etcd denied an empty range: %s%n",
-                seed, i + 1, steps.size(), steps.get(i).line());
-            break; // The rest of a transaction may have changed the keys on our side.
-          }
-          sides.compare("", expected, actual);
+          sides.compare(
+              "",
+              play(theirs, steps.get(i), "etcd", sides),
+              play(ours, steps.get(i), "Coxswain", sides));
           if (!sides.differences().isEmpty()) {
             return Optional.of(
                 new Difference(steps.subList(0, i + 1), sides.differences().getFirst()));
@@ -115,27 +103,6 @@ public final class Differential {
       }
       return Optional.empty();
     }
-  }
-
-  /// Whether etcd permits an empty range depends on the shape of its tree of permissions.
-  private static boolean onlyEtcdDeniesAnEmptyRange(Step step, String expected, String actual) {
-    String denied = WireError.PERMISSION_DENIED.text();
-    return expected.contains(denied)
-        && !actual.contains(denied)
-        && step instanceof Step.Call call
-        && hasEmptyRange(call.request());
-  }
-
-  private static boolean hasEmptyRange(Object value) {
-    return switch (value) {
-      case RangeRequest range -> KeyRange.of(range.getKey(), range.getRangeEnd()).isEmpty();
-      case DeleteRangeRequest delete ->
-          KeyRange.of(delete.getKey(), delete.getRangeEnd()).isEmpty();
-      case Compare compare -> KeyRange.of(compare.getKey(), compare.getRangeEnd()).isEmpty();
-      case Message message -> hasEmptyRange(message.getAllFields().values());
-      case Collection<?> values -> values.stream().anyMatch(Differential::hasEmptyRange);
-      default -> false;
-    };
   }
 
   /// A new etcd reports none until its first periodic bbolt commit, although it already serves.

@@ -1,17 +1,23 @@
 package io.coxswain.server.oracle;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.coxswain.api.etcd.AlarmRequest;
 import io.coxswain.api.etcd.AlarmRequest.AlarmAction;
 import io.coxswain.api.etcd.AlarmType;
 import io.coxswain.api.etcd.AuthUserGetRequest;
 import io.coxswain.api.etcd.CompactionRequest;
+import io.coxswain.api.etcd.Compare;
+import io.coxswain.api.etcd.DeleteRangeRequest;
 import io.coxswain.api.etcd.HashKVRequest;
 import io.coxswain.api.etcd.LeaseKeepAliveRequest;
 import io.coxswain.api.etcd.MemberAddRequest;
 import io.coxswain.api.etcd.RangeRequest;
+import io.coxswain.api.etcd.WatchCreateRequest;
+import io.coxswain.server.base.keys.KeyRange;
 import io.grpc.MethodDescriptor;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Random;
 
@@ -81,9 +87,9 @@ final class DrawnSteps implements RandomRequests.Asked {
   private void drawOthers() {
     int kind = random.nextInt(200);
     if (kind < 6) {
-      steps.add(new Step.Watch(sensible.watch(), anybody()));
+      addWatch(sensible.watch());
     } else if (kind < 8) {
-      steps.add(new Step.Watch(arbitrary.watch(), anybody()));
+      addWatch(arbitrary.watch());
     } else if (kind < 16) {
       var renewal = LeaseKeepAliveRequest.newBuilder().setID(random.nextInt(6)).build();
       steps.add(call("LeaseKeepAlive", renewal, false, anybody()));
@@ -92,6 +98,10 @@ final class DrawnSteps implements RandomRequests.Asked {
     } else if (kind < 21) {
       underAlarm(random.nextBoolean() ? AlarmType.NOSPACE : AlarmType.CORRUPT);
     }
+  }
+
+  private void addWatch(WatchCreateRequest request) {
+    steps.add(new Step.Watch(request, senderOf(hasEmptyRange(request))));
   }
 
   private void underAlarm(AlarmType type) {
@@ -109,12 +119,14 @@ final class DrawnSteps implements RandomRequests.Asked {
     String command = COMMANDS.get(random.nextInt(COMMANDS.size()));
     String line =
         "%s --write-out=%s".formatted(command, FORMATS.get(random.nextInt(FORMATS.size())));
+    List<String> words = List.of(filled(line).split(" ", -1));
+    boolean emptyRange = command.startsWith("get $ $") && words.get(2).compareTo(words.get(1)) <= 0;
     return new Step.Etcdctl(
-        List.of(filled(line).split(" ", -1)),
+        words,
         command.equals("txn")
             ? filled("version(\"$\") > \"#\"\n\nput $ $\n\nget $\ndel $\n\n")
             : "",
-        anybody());
+        senderOf(emptyRange));
   }
 
   private String filled(String pattern) {
@@ -154,11 +166,34 @@ final class DrawnSteps implements RandomRequests.Asked {
             streamed ? "RangeStream" : String.valueOf(method.getBareMethodName()),
             request,
             !streamed && random.nextInt(4) == 0,
-            byRoot ? users.getFirst() : anybody()));
+            byRoot ? users.getFirst() : senderOf(hasEmptyRange(request))));
   }
 
   private static Step call(String method, Message request, boolean json, String user) {
     return new Step.Call(RequestLines.method(method), request, json, user);
+  }
+
+  /// Whether etcd permits a user an empty range depends on the shape of its tree of permissions, so root sends those.
+  /// `oracle/auth.txt` has fixed cases for other users.
+  private String senderOf(boolean emptyRange) {
+    String user = anybody();
+    return emptyRange && !user.isEmpty() ? users.getFirst() : user;
+  }
+
+  private static boolean hasEmptyRange(Object value) {
+    return switch (value) {
+      case RangeRequest range -> isEmpty(range.getKey(), range.getRangeEnd());
+      case DeleteRangeRequest delete -> isEmpty(delete.getKey(), delete.getRangeEnd());
+      case Compare compare -> isEmpty(compare.getKey(), compare.getRangeEnd());
+      case WatchCreateRequest watch -> isEmpty(watch.getKey(), watch.getRangeEnd());
+      case Message message -> hasEmptyRange(message.getAllFields().values());
+      case Collection<?> values -> values.stream().anyMatch(DrawnSteps::hasEmptyRange);
+      default -> false;
+    };
+  }
+
+  private static boolean isEmpty(ByteString key, ByteString rangeEnd) {
+    return KeyRange.of(key, rangeEnd).isEmpty();
   }
 
   private String anybody() {
