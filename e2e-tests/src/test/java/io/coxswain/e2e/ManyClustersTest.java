@@ -52,13 +52,10 @@ class ManyClustersTest {
       route(kubernetes, "replace");
       TestBed.kubectl("create", "namespace", NAMESPACE).ok();
       try (PlayedNode _ = new PlayedNode(kubernetes, NAMESPACE, pod -> settle(stores, pod))) {
-        try {
-          play(kubernetes, stores);
-        } finally {
-          // Kubernetes needs many minutes for so many objects, and finishes in the background.
-          TestBed.kubectl("delete", "namespace", NAMESPACE, "--wait=false");
-        }
+        play(kubernetes, stores);
       } finally {
+        // Kubernetes needs many minutes for so many objects, and finishes in the background.
+        TestBed.kubectl("delete", "namespace", NAMESPACE, "--wait=false");
         route(kubernetes, "delete");
       }
     }

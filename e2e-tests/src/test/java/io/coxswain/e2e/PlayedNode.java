@@ -214,13 +214,14 @@ final class PlayedNode implements AutoCloseable {
   @Override
   public void close() {
     watches.forEach(SharedIndexInformer::close);
-    beats.interrupt();
     workers.shutdownNow();
-    kubernetes.nodes().withName(NAME).delete();
     kubernetes.persistentVolumes().list().getItems().stream()
         .filter(volume -> volume.getMetadata().getName().startsWith(NAME + "-"))
         .forEach(volume -> kubernetes.resource(volume).delete());
     kubernetes.storage().v1().storageClasses().withName(NAME).delete();
+    // The node goes last, because the deletion of its pods slows every other request.
+    beats.interrupt();
+    kubernetes.nodes().withName(NAME).delete();
   }
 
   /// The cluster that a pod belongs to.
