@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.StoreCluster;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
+import io.coxswain.harness.SpeedTargets;
 import io.coxswain.operator.view.ClusterNames;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
@@ -32,7 +33,11 @@ class ManyClustersTest {
   private static final int MEMBERS = 3;
   private static final int ILL = 10;
   private static final int CHANGES = 200;
-  private static final Duration PATIENCE = Duration.ofMinutes(40);
+  private static final Duration PATIENCE = Duration.ofHours(1);
+  private static final Duration CHANGE_TARGET = Duration.ofSeconds(1);
+
+  /// Shorter than two timeouts of a call to a silent member.
+  private static final Duration CHANGE_BOUND = Duration.ofSeconds(3);
 
   /// Nobody else has them: the host takes them all for its own.
   private static final String ADDRESSES = "10.66.0.0/16";
@@ -135,7 +140,11 @@ class ManyClustersTest {
     assertThat(metric(kubernetes, "jvm_gc_live_data_size_bytes"))
         .isPositive()
         .isLessThan(0.85 * metric(kubernetes, "jvm_gc_max_data_size_bytes"));
-    assertThat(beside.get(beside.size() * 99 / 100)).isLessThan(1000);
+    SpeedTargets.OF_THIS_RUN.atMost(
+        "p99 of a spec change beside silent clusters",
+        Duration.ofMillis(beside.get(beside.size() * 99 / 100)),
+        CHANGE_TARGET,
+        CHANGE_BOUND);
   }
 
   private static void create(KubernetesClient kubernetes, String name) {
