@@ -59,6 +59,7 @@ import java.util.stream.Stream;
 /// - a cluster that is bootstrapped again gets an archive of its own, and the earlier one stays as it is.
 final class BackupWorld {
   private static final int ROUNDS = 300;
+  private static final Duration MESSAGE_DELAY_MAX = Duration.ofSeconds(5);
   private static final List<String> FLAGS =
       List.of(
           "--snapshot-count=200",
@@ -267,6 +268,7 @@ final class BackupWorld {
   private void bootstrapAgain(byte[] earlier) throws IOException {
     byte[] keys = ExportedStore.restored(earlier, false, 0).snapshot();
     cluster.hosts().forEach(SimulatedHost::kill);
+    awaitLateMessages();
     cluster.beginAnew();
     for (SimulatedHost host : cluster.hosts()) {
       host.recoverBy("--initial-cluster-state=new");
@@ -289,6 +291,14 @@ final class BackupWorld {
     history = 1;
     assertThat(ExportedStore.restored(export(LATEST), false, 0).snapshot()).isEqualTo(keys);
     seen.merge("bootstrap", 1, Integer::sum);
+  }
+
+  /// The simulated network delivers late messages to a member's next process, which TCP never does.
+  /// A cluster that is bootstrapped again has the same IDs, so it would accept them.
+  private void awaitLateMessages() {
+    // The simulation needs a pending event while no member runs.
+    cluster.world().after(MESSAGE_DELAY_MAX.toNanos(), () -> {});
+    cluster.run(MESSAGE_DELAY_MAX);
   }
 
   private void restoreTwoOfThree(byte[] file) throws IOException {
