@@ -2,6 +2,10 @@ package io.coxswain.tools.standby;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import io.coxswain.api.etcd.InternalRaftRequest;
+import io.coxswain.api.standby.LogPosition;
+import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.server.statemachine.apply.LoggedState;
 import io.coxswain.server.statemachine.contract.ClusterRole;
 import io.coxswain.tools.archive.Scratch;
@@ -16,6 +20,7 @@ import java.util.function.LongConsumer;
 /// Two clusters that switch back and forth, while clients write to both, calls fail before or after their effect, and members crash.
 public final class SwitchoverWorld implements LongConsumer {
   private static final int STEPS = 150;
+  private static final int BATCH_MAX = 100;
 
   int switchovers;
   int interrupted;
@@ -82,12 +87,45 @@ public final class SwitchoverWorld implements LongConsumer {
         step();
         disturbing = false;
       }
+      case 7, 8, 9 -> replayPastDemotion();
       default -> {
         if (random.nextBoolean() && new RandomClient(random).send(some)) {
           assertThat(some).as("the cluster that accepted a put").isSameAs(pair.get(primary).state);
         }
       }
     }
+  }
+
+  /// The replicator of release 0.4 sends a demotion in one batch with the rejected writes after it.
+  private void replayPastDemotion() throws IOException {
+    LoggedState demoted = pair.get(primary).state;
+    if (demoted.role().isPrimary()) {
+      return;
+    }
+    LoggedState standby = pair.get(1 - primary).state;
+    LogPosition at = standby.describe().getState().getPrimary();
+    long first = at.getIndex() + 1;
+    long demotedIndex = demoted.describe().getState().getDemotedIndex();
+    StandbyChange.Replay.Builder batch =
+        StandbyChange.Replay.newBuilder().setIncarnation(at.getIncarnation()).setFirstIndex(first);
+    for (ByteString entry : demoted.readLog(first, BATCH_MAX).getEntriesList()) {
+      Optional<RoleEntry> role =
+          RoleEntry.parse(at.getIncarnation(), first + batch.getEntriesCount(), entry);
+      if (role.isPresent() && role.get().index() != demotedIndex) {
+        break; // That release would obey a demotion that the primary has ignored (decision 095).
+      }
+      batch.addEntries(role.map(SwitchoverWorld::withoutExpectedEpoch).orElse(entry));
+    }
+    if (batch.getEntriesCount() > 0) {
+      var _ = standby.change(StandbyChange.newBuilder().setReplay(batch).build());
+    }
+  }
+
+  /// Returns the entry as a cluster below level 4 logs it.
+  private static ByteString withoutExpectedEpoch(RoleEntry entry) {
+    InternalRaftRequest.Builder request = entry.request().toBuilder();
+    request.getCoxswainStandbyBuilder().clearExpected();
+    return request.build().toByteString();
   }
 
   /// Runs after every call, so it sees each promotion before a client writes again.
