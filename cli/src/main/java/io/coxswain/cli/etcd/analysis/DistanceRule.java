@@ -148,7 +148,7 @@ final class DistanceRule {
 
   private Finding finding(String culprit, List<Link> blamed, String subject, Timeouts timeouts) {
     double seconds = longest(blamed);
-    boolean hostsChecked = blamed.stream().allMatch(this::hostsChecked);
+    boolean mayBeHosts = blamed.stream().anyMatch(this::mayBeHosts);
     return Cause.NETWORK_SLOW.of(
         culprit,
         !TimeoutRule.covers(timeouts, Math.min(seconds, votersRoundTrip()), 0),
@@ -156,7 +156,15 @@ final class DistanceRule {
             .formatted(
                 subject,
                 Words.duration(seconds),
-                hostsChecked ? " and packet loss" : ", packet loss and a stalling host"));
+                mayBeHosts ? ", packet loss and a stalling host" : " and packet loss"));
+  }
+
+  /// etcd sends few probes, so stalls as long as their average can cause it by chance.
+  private boolean mayBeHosts(Link link) {
+    return !hostsChecked(link)
+        || ends(link).stream()
+            .flatMap(end -> Delays.of(end.sample()).stalls().stream())
+            .anyMatch(stall -> stall.seconds() >= link.roundTrip());
   }
 
   private static double longest(List<Link> links) {
