@@ -15,10 +15,12 @@ public enum FeatureLevel {
   /// stores why it was fenced, and whether it has diverged.
   THREE(3, 4),
   /// Release 0.5. Decision 052 lists the entries and fields that it adds.
-  FOUR(4, 5);
+  FOUR(4, 5),
+  /// Release 0.6. Decision 052 lists the entries and fields that it adds.
+  FIVE(5, 6);
 
   public static final FeatureLevel LOWEST = ONE;
-  public static final FeatureLevel HIGHEST = FOUR;
+  public static final FeatureLevel HIGHEST = FIVE;
 
   /// The highest level of the previous release. A peer that does not support it is too old to run
   /// beside this version, whatever the cluster's level is.

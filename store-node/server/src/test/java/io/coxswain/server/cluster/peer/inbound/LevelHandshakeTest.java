@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coxswain.api.peer.Envelope;
+import io.coxswain.api.peer.Probe;
 import io.coxswain.api.peer.Route;
 import io.coxswain.server.base.version.FeatureLevel;
 import io.coxswain.server.cluster.peer.PeerUnderTest;
@@ -40,6 +41,24 @@ class LevelHandshakeTest {
   void close() {
     channel.shutdownNow();
     member.close();
+  }
+
+  @Test
+  void aMemberOfThePreviousReleaseIsAcceptedUntilTheLevelRises() throws Exception {
+    int previous = FeatureLevel.OF_PREVIOUS_RELEASE.number();
+    Route released = CURRENT.toBuilder().setSupportedFeatureLevel(previous).build();
+    member.level = FeatureLevel.OF_PREVIOUS_RELEASE;
+    BlockingClientCall<Envelope, Envelope> stream = open(released);
+    assertThat(stream.read().getRoute().getFeatureLevel()).isEqualTo(previous);
+
+    member.level = FeatureLevel.HIGHEST;
+
+    String why =
+        "member 2 supports only feature level %d, and the cluster is at level %d"
+            .formatted(previous, FeatureLevel.HIGHEST.number());
+    stream.write(Envelope.newBuilder().setProbe(Probe.getDefaultInstance()).build());
+    assertThatThrownBy(stream::read).hasMessageContaining(why);
+    assertThatThrownBy(open(released)::read).hasMessageContaining(why);
   }
 
   /// Releases 0.1 and 0.2 send no level.
