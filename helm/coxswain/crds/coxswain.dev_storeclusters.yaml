@@ -2653,9 +2653,8 @@ spec:
             \ && oldSelf.status.conditions.exists(c, c.type == 'SpecAccepted' && has(c.status)\
             \ && c.status == 'False' && has(c.reason) && c.reason == 'TransportNotChosen'))\
             \ || (has(oldSelf.status) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c,\
-            \ has(c.reason) && c.reason == 'PlaintextRefused' && has(c.message) &&\
-            \ c.message.startsWith('spec.tls is missing'))))) || (has(oldSelf.status)\
-            \ && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c,\
+            \ has(c.reason) && c.reason == 'TlsKept')))) || (has(oldSelf.status) &&\
+            \ has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c,\
             \ has(c.reason) && c.reason == 'FieldsPruned' && has(c.message) && c.message.contains('spec.tls')))"
         - fieldPath: ".spec.auth"
           message: "enabling auth in one step would lock out clients: first set auth.enabled\

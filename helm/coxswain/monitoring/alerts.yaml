@@ -358,7 +358,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: StoreCluster {{ $labels.namespace }}/{{ $labels.storecluster }} has users, but no spec.auth.
-          description: The users' certificates are not renewed. Check the condition AuthReady in `kubectl describe stc {{ $labels.storecluster }} -n {{ $labels.namespace }}`.
+          description: The users stay as they are. Check the condition AuthReady in `kubectl describe stc {{ $labels.storecluster }} -n {{ $labels.namespace }}`.
           runbook: docs/monitoring.md#coxswainauthmissingfromspec
           runbook_url: docs/monitoring.md#coxswainauthmissingfromspec
 

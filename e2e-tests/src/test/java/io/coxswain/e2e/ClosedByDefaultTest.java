@@ -36,7 +36,7 @@ class ClosedByDefaultTest {
       requireClosed(kubernetes, store);
 
       store.patch("{\"spec\":{\"tls\":null,\"plaintext\":true}}");
-      store.awaitReason("Ready", "PlaintextRefused");
+      store.awaitReason("Ready", "TlsKept");
       requireClosed(kubernetes, store);
 
       store.patch(CLOSED);

@@ -22,8 +22,12 @@ public record ConnectionStatus(
     @JsonPropertyDescription(
             "The Secret that clients mount. Set with spec.tls and without spec.auth.")
         @Size(max = 253) @Nullable String clientSecretName,
-    @JsonPropertyDescription("The users whose Secrets exist, including root.") @Size(max = 65) @Nullable List<User> users)
+    @JsonPropertyDescription("The users whose Secrets exist, including root.")
+        @Size(max = USERS_MAX) @Nullable List<User> users)
     implements ConnectionStatusBuilder.With {
+  /// The maximum length of `users`.
+  public static final int USERS_MAX = 65;
+
   /// The maximum length of `externalEndpoints`.
   public static final int EXTERNAL_ENDPOINTS_MAX = 64;
 

@@ -35,10 +35,7 @@ final class OldStatus {
           + " c.reason == 'TransportNotChosen'))";
 
   /// True while the members keep TLS although the spec has lost `tls`.
-  static final String KEEPS_TLS =
-      HAS_CONDITION
-          + "has(c.reason) && c.reason == 'PlaintextRefused' && has(c.message) &&"
-          + " c.message.startsWith('spec.tls is missing')))";
+  static final String KEEPS_TLS = HAS_CONDITION + "has(c.reason) && c.reason == 'TlsKept'))";
 
   private OldStatus() {}
 }

@@ -197,6 +197,16 @@ public record StoreClusterSpec(
     return tls != null || Boolean.TRUE.equals(plaintext);
   }
 
+  /// Whether the spec has `auth`, and does not set `auth.enabled` to false.
+  public boolean wantsAuthOn() {
+    return auth != null && auth.judgesCallers();
+  }
+
+  /// Whether `auth.enabled` is false. A spec without `auth` wants neither.
+  public boolean wantsAuthOff() {
+    return auth != null && !auth.judgesCallers();
+  }
+
   /// The desired users, or an empty list if `auth` is omitted.
   public List<UserSpec> wantedUsers() {
     return auth == null ? List.of() : auth.wantedUsers();

@@ -85,6 +85,11 @@ public record StoreClusterStatus(
     return recoveries == null ? List.of() : recoveries;
   }
 
+  /// The entries of `connection.users`; empty if there are none.
+  public List<ConnectionStatus.User> connectionUsers() {
+    return connection == null || connection.users() == null ? List.of() : connection.users();
+  }
+
   /// The quorum recovery in progress, during which the members still belong to the old cluster.
   public Optional<RecoveryStatus> openRecovery() {
     return knownRecoveries().reversed().stream()

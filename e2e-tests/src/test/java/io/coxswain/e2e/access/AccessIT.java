@@ -67,10 +67,12 @@ class AccessIT {
     callers.addAll(
         List.of(servers.stranger(), browser, servers.client("application", ""), user, removed));
 
-    for (String port : List.of("agent", "replicator", "importer")) {
+    for (String port : List.of("agent", "replicator", "importer", "restore")) {
       new Poller(servers.tools())
           .until(port + " to listen", () -> get(port, "/").startsWith(INDEX));
     }
+    new Poller(servers.tools())
+        .until("the waiting member to listen", () -> get("waiting", "/livez").startsWith("200"));
     stateBefore = state();
   }
 
@@ -139,10 +141,11 @@ class AccessIT {
     List<String> routes = new ArrayList<>();
     switch (port) {
       case "client" -> routes.addAll(servers.clientRoutes());
-      case "metrics" -> {
-        // Its routes are selected from those of the client port.
+      case "metrics", "waiting" -> {
+        // Their routes are selected from those of the client port.
+        String unserved = port.equals("waiting") ? "503" : "404";
         for (String route : servers.clientRoutes()) {
-          if (route.startsWith("/") && !get(port, route).startsWith("404")) {
+          if (route.startsWith("/") && !get(port, route).startsWith(unserved)) {
             routes.add(route);
           }
         }

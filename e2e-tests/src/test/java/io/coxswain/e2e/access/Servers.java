@@ -82,6 +82,20 @@ final class Servers implements AutoCloseable {
         "--directory=" + Files.createDirectories(directory.resolve("import")),
         "--learner-url=" + newPort("learner", "https"),
         "--learner-credentials=" + directory.resolve("peer"));
+    // The restore stays in progress, because its key never arrives.
+    startProcess(
+        "restore",
+        List.of(
+            "backup",
+            "restore",
+            "--storage=" + storage,
+            "--scratch=" + Files.createDirectories(directory.resolve("restore-scratch")),
+            "--encryption-key=/dev/stdin",
+            "--listen-address=127.0.0.1",
+            "--port=" + newPort("restore", "http").getPort(),
+            "--",
+            "--data-dir=" + directory.resolve("restored")));
+    startWaitingMember(absent);
     HealthServer operator = new HealthServer(0, () -> true, () -> "");
     running.register(operator::close);
     ports.put("operator", URI.create(FreePorts.url(operator.port())));
@@ -95,11 +109,33 @@ final class Servers implements AutoCloseable {
             "--request-token-from=" + directory.resolve("root/tls.key"),
             "--listen-address=127.0.0.1",
             "--port=" + newPort(name, "http").getPort());
-    StoreProcess tool =
-        new StoreProcess(
-            name,
-            directory.resolve(name + ".log"),
-            Stream.concat(Stream.of(command), common.stream()).toList());
+    startProcess(name, Stream.concat(Stream.of(command), common.stream()).toList());
+  }
+
+  /// Starts a member that waits to join a cluster which does not run.
+  private void startWaitingMember(String absent) throws IOException {
+    String peer = FreePorts.url();
+    Path server = directory.resolve("server");
+    startProcess(
+        "waiting",
+        List.of(
+            "--name=config-1",
+            "--data-dir=" + directory.resolve("waiting"),
+            "--listen-client-urls=" + newPort("waiting", "https"),
+            "--advertise-client-urls=" + url("waiting"),
+            "--cert-file=" + server.resolve("tls.crt"),
+            "--key-file=" + server.resolve("tls.key"),
+            "--trusted-ca-file=" + server.resolve("ca.crt"),
+            "--client-cert-auth",
+            "--client-cert-optional",
+            "--listen-peer-urls=" + peer,
+            "--initial-advertise-peer-urls=" + peer,
+            "--initial-cluster=config-0=%s,config-1=%s".formatted(absent, peer),
+            "--initial-cluster-state=existing"));
+  }
+
+  private void startProcess(String name, List<String> arguments) throws IOException {
+    StoreProcess tool = new StoreProcess(name, directory.resolve(name + ".log"), arguments);
     running.register(tool::close);
     tools.add(tool);
     tool.start();

@@ -32,7 +32,7 @@ public record PlaintextExposure(boolean unrestricted, String message) {
                 .formatted(
                     type,
                     spec.tls() == null ? "spec.tls is not set" : "spec.tls.allowPlaintext is true",
-                    spec.auth() != null && spec.auth().judgesCallers()
+                    spec.wantsAuthOn()
                         ? "passwords and keys can cross the network unencrypted"
                         : "anyone who can reach the Service can read and write all keys")));
   }

@@ -1,15 +1,12 @@
 package io.coxswain.operator.assess;
 
-import io.coxswain.crd.v1alpha1.AuthSpec;
 import io.coxswain.crd.v1alpha1.StandbyStatus.Role;
-import io.coxswain.operator.storeclient.AuthState;
 import io.coxswain.operator.user.UserPlan;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
-import io.coxswain.operator.view.LeaderView;
 import io.coxswain.operator.view.ObjectView;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /// Decides whether a cluster must serve no application while authentication is off. That holds from
 /// the creation of a cluster with `spec.auth`, or from the moment at which the operator enables
@@ -26,12 +23,11 @@ public final class RequiredAuth {
   private RequiredAuth() {}
 
   public static boolean isRequired(ClusterView view) {
-    AuthSpec auth = view.spec().auth();
-    if ((auth != null && !auth.judgesCallers()) || !isDecidedHere(view)) {
+    if (view.spec().wantsAuthOff() || !isDecidedHere(view)) {
       return false;
     }
-    return currentState(view).filter(UserPlan::isEnabledByOperator).isPresent()
-        || (isNew(view) ? auth != null : wasRequired(view));
+    return view.confirmedAuth().filter(UserPlan::isEnabledByOperator).isPresent()
+        || (isNew(view) ? view.spec().wantsAuthOn() : wasRequired(view));
   }
 
   /// Whether this operator turns authentication on and off. A standby follows its primary, and a
@@ -55,11 +51,6 @@ public final class RequiredAuth {
         .isPresent();
   }
 
-  /// The users and roles that a confirmed leader has reported in this observation.
-  public static Optional<AuthState> currentState(ClusterView view) {
-    return view.confirmedLeader().flatMap(LeaderView::auth);
-  }
-
   /// Whether authentication is on in the store, or has to be.
   public static boolean isInForce(ClusterView view) {
     return isRequired(view) || wasLastSeen(view, true);
@@ -77,11 +68,10 @@ public final class RequiredAuth {
   /// A clause to start a message with while clients are served without the authentication that the
   /// spec asks for; otherwise the empty string.
   public static String notice(ClusterView view) {
-    AuthSpec auth = view.spec().auth();
     boolean closed =
         isRequired(view)
             && (withholdsClientObjects(view) || isAwaitedByLeader(view) || view.leader().isEmpty());
-    boolean open = auth != null && auth.judgesCallers() && wasLastSeen(view, false) && !closed;
+    boolean open = view.spec().wantsAuthOn() && wasLastSeen(view, false) && !closed;
     return open ? STILL_OFF + "; " : "";
   }
 
@@ -95,11 +85,10 @@ public final class RequiredAuth {
   }
 
   private static boolean hasClientObjects(ClusterView view) {
-    Set<ObjectView.Key> keys =
-        Set.of(
-            new ObjectView.Key("Service", view.names().clientService()),
-            new ObjectView.Key("Secret", view.names().clientSecret()));
-    return view.objects().stream()
-        .anyMatch(object -> keys.contains(object.key()) && !view.isForeign(object));
+    return Stream.of(
+            view.object("Service", view.names().clientService()),
+            view.object("Secret", view.names().clientSecret()))
+        .flatMap(Optional::stream)
+        .anyMatch(object -> !view.isForeign(object));
   }
 }

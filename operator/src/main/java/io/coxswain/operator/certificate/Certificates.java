@@ -10,6 +10,7 @@ import io.coxswain.operator.assess.Durations;
 import io.coxswain.operator.assess.Encryption;
 import io.coxswain.operator.assess.RequiredAuth;
 import io.coxswain.operator.user.Logins;
+import io.coxswain.operator.user.UnlistedUsers;
 import io.coxswain.operator.view.CertificatePlane;
 import io.coxswain.operator.view.ClientAddresses;
 import io.coxswain.operator.view.ClusterNames;
@@ -231,7 +232,7 @@ public final class Certificates {
     boolean managedElsewhere = Revocations.areUsersManagedElsewhere(view);
     for (UserSpec user : view.spec().wantedUsers()) {
       String secret = names.userSecret(user.name());
-      String subject = user.hasPassword() ? anonymousSubject() : "CN=" + user.name();
+      String subject = subject(user.name(), user.hasPassword());
       Logins.secretEntries(view, user, managedElsewhere)
           .map(login -> new SecretView(login).with(endpoint).data())
           .flatMap(entries ->
@@ -239,6 +240,24 @@ public final class Certificates {
                   .map(own -> assembleSecret(own, issuers, entries)))
           .ifPresent(content -> desired.put(secret, content));
     }
+    for (String user : UnlistedUsers.withoutAuthSpec(view, managedElsewhere)) {
+      String secret = names.userSecret(user);
+      existingSecret(secret)
+          .filter(_ -> !isForeignSecret(view, secret))
+          .flatMap(present -> renew(secret, present, user, issuers))
+          .ifPresent(content -> desired.put(secret, content));
+    }
+  }
+
+  /// Renews the certificate of a user that the spec does not describe, and keeps its login.
+  private Optional<SecretView> renew(
+      String secret, SecretView present, String user, String issuers) {
+    return applicationCertificate(secret, subject(user, Logins.hasPassword(present)))
+        .map(own -> present.with(assembleSecret(own, issuers, Map.of()).data()));
+  }
+
+  private String subject(String user, boolean hasPassword) {
+    return hasPassword ? anonymousSubject() : "CN=" + user;
   }
 
   /// The certificate and key for an application's Secret; empty if there is none yet.

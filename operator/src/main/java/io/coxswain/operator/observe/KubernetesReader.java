@@ -1,5 +1,6 @@
 package io.coxswain.operator.observe;
 
+import io.coxswain.crd.v1alpha1.ConnectionStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterSpec;
 import io.coxswain.operator.schema.CertManagerCertificate;
 import io.coxswain.operator.schema.UntypedStoreCluster;
@@ -182,7 +183,11 @@ final class KubernetesReader {
         || await(genesis).map(genesisOf).filter(GenesisView::tls).isPresent()
         || Views.anyAcceptsTls(await(statefulSet), await(pods), await(volumes))) {
       Stream<String> ofUsers =
-          spec.wantedUsers().stream().map(user -> names.userSecret(user.name()));
+          spec.auth() == null
+              ? cluster.status().connectionUsers().stream()
+                  .map(ConnectionStatus.User::name)
+                  .map(names::userSecret)
+              : spec.wantedUsers().stream().map(user -> names.userSecret(user.name()));
       others.addAll(
           readAsync(
               secretReads(names, Stream.concat(names.secrets().stream(), ofUsers)), unreadable));

@@ -1,5 +1,7 @@
 package io.coxswain.operator.observe;
 
+import com.google.common.collect.Maps;
+import io.coxswain.crd.v1alpha1.SecretTemplateSpec;
 import io.coxswain.operator.schema.CertManagerCertificate;
 import io.coxswain.operator.view.CertificateSources;
 import io.coxswain.operator.view.ClusterNames;
@@ -156,7 +158,14 @@ final class Views {
         object instanceof ConfigMap map && map.getData() != null ? map.getData() : Map.of(),
         object instanceof Service service ? loadBalancerHosts(service) : List.of(),
         object instanceof Service service && isPublicLoadBalancer(service),
-        mapValue(object.getMetadata().getAnnotations(), ClusterNames.POD_TEMPLATE_ANNOTATION));
+        mapValue(object.getMetadata().getAnnotations(), ClusterNames.POD_TEMPLATE_ANNOTATION),
+        Optional.of(object.getMetadata())
+            .filter(found ->
+                object instanceof Secret && names.userOfSecret(found.getName()).isPresent())
+            .map(found ->
+                new SecretTemplateSpec(
+                    found.getLabels(),
+                    Maps.filterKeys(found.getAnnotations(), key -> !key.equals(hashAnnotation)))));
   }
 
   private static boolean isPublicLoadBalancer(Service service) {

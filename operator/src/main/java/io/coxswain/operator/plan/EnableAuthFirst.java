@@ -23,7 +23,7 @@ final class EnableAuthFirst implements Rule {
             && !Imports.isImporting(view)
             && view.pods().values().stream()
                 .allMatch(pod -> pod.template().transport().acceptsTls());
-    return RequiredAuth.currentState(view)
+    return view.confirmedAuth()
         .filter(store -> due && !store.summary().enabled())
         .map(store -> UserPlan.enableWithRootOnly(view, store))
         .map(task ->

@@ -1,10 +1,9 @@
 package io.coxswain.operator.plan;
 
 import io.coxswain.operator.assess.RequiredAuth;
-import io.coxswain.operator.assess.SiteOwner;
 import io.coxswain.operator.backup.Imports;
-import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.certificate.RevocationProgress;
+import io.coxswain.operator.certificate.Revocations;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Refusals;
 import io.coxswain.operator.decision.Rule;
@@ -16,6 +15,7 @@ import io.coxswain.operator.user.ProvidedPasswords;
 import io.coxswain.operator.user.UserPlan;
 import io.coxswain.operator.view.ClusterView;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -30,21 +30,19 @@ final class ManageUsers implements Rule {
     // Do not apply the spec's users if the cluster gets its users from elsewhere: from the source
     // etcd of an import, from the primary of a standby, or from the owner site.
     Optional<UserPlan> plan =
-        Imports.isImporting(view) || Standbys.rejectsWrites(view) || !SiteOwner.isThisSite(view)
+        Imports.isImporting(view) || Revocations.areUsersManagedElsewhere(view)
             ? Optional.empty()
             : UserPlan.of(view);
-    Optional<Decision> next =
-        plan.stream()
-            .flatMap(found -> found.tasks().stream())
-            .filter(task -> awaitRevocation(view, task).isEmpty())
-            .map(Step.ChangeUsers::new)
-            .min(Comparator.comparing(step -> Refusals.isBackingOff(view, step)))
-            .map(step -> new Decision.Act(step, Reason.CHANGING_USERS, step.task().text()));
-    return next.or(() ->
-            plan.stream()
-                .flatMap(found -> found.tasks().stream())
-                .flatMap(task -> awaitRevocation(view, task).stream())
-                .findFirst())
+    List<Step.ChangeUsers> ready = new ArrayList<>();
+    List<Decision> held = new ArrayList<>();
+    for (UserPlan.Task task : plan.map(UserPlan::tasks).orElse(List.of())) {
+      awaitRevocation(view, task)
+          .ifPresentOrElse(held::add, () -> ready.add(new Step.ChangeUsers(task)));
+    }
+    return ready.stream()
+        .min(Comparator.comparing(step -> Refusals.isBackingOff(view, step)))
+        .<Decision>map(step -> new Decision.Act(step, Reason.CHANGING_USERS, step.task().text()))
+        .or(() -> held.stream().findFirst())
         .or(() -> plan.flatMap(found -> checkBlocked(view, found)));
   }
 

@@ -1,6 +1,5 @@
 package io.coxswain.operator.plan;
 
-import io.coxswain.crd.v1alpha1.AuthSpec;
 import io.coxswain.operator.assess.RequiredAuth;
 import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.decision.Decision;
@@ -35,8 +34,8 @@ final class OpenWaitingMembers implements Rule {
             .flatMap(pod -> view.report(pod).stream())
             .anyMatch(MemberReport::awaitingAuth);
     boolean staysOff =
-        RequiredAuth.currentState(view).filter(store -> !store.summary().enabled()).isPresent()
-            && Optional.ofNullable(view.spec().auth()).filter(AuthSpec::judgesCallers).isEmpty()
+        view.confirmedAuth().filter(store -> !store.summary().enabled()).isPresent()
+            && !view.spec().wantsAuthOn()
             && !RequiredAuth.isRequired(view);
     return waiting && staysOff && RequiredAuth.isDecidedHere(view) && !Imports.isImporting(view)
         ? Optional.of(

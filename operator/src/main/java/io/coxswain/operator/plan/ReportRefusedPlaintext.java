@@ -16,9 +16,13 @@ final class ReportRefusedPlaintext implements Rule {
   @Override
   public Optional<Decision> evaluate(Situation situation) {
     ClusterView view = situation.view();
+    // The CRD lets spec.tls come back in one step while the reason is TlsKept.
+    Reason kept = view.spec().tls() == null ? Reason.TLS_KEPT : Reason.PLAINTEXT_REFUSED;
     return KeptTls.reason(view)
-        .or(() -> describeLoadBalancer(view))
-        .map(why -> new Decision.Blocked(Reason.PLAINTEXT_REFUSED, why));
+        .<Decision>map(why -> new Decision.Blocked(kept, why.message()))
+        .or(() ->
+            describeLoadBalancer(view)
+                .map(why -> new Decision.Blocked(Reason.PLAINTEXT_REFUSED, why)));
   }
 
   /// A cluster that is changing to TLS needs no report, because it gets the load balancer afterwards.

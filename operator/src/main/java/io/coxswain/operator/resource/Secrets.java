@@ -6,6 +6,7 @@ import io.coxswain.crd.v1alpha1.UserSpec;
 import io.coxswain.operator.certificate.Certificates;
 import io.coxswain.operator.view.AuxiliaryTokens;
 import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.ObjectView;
 import io.coxswain.operator.view.SecretView;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -106,6 +107,9 @@ final class Secrets {
   private static Optional<SecretTemplateSpec> template(ClusterView view, String name) {
     if (name.equals(view.names().clientSecret())) {
       return Optional.ofNullable(view.spec().tls()).map(TlsSpec::clientSecretTemplate);
+    }
+    if (view.spec().auth() == null) {
+      return view.object("Secret", name).flatMap(ObjectView::userSecretMetadata);
     }
     return view.spec().wantedUsers().stream()
         .filter(user -> view.names().userSecret(user.name()).equals(name))

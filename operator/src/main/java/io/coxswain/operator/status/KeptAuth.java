@@ -19,8 +19,8 @@ final class KeptAuth {
       return Optional.empty();
     }
     String kept =
-        "spec.auth is missing, so the operator keeps the users and their Secrets, but does not"
-            + " renew their certificates: put spec.auth back with its users";
+        "spec.auth is missing, so the operator keeps the users and their Secrets: put"
+            + " spec.auth back with its users";
     return Optional.of(
         RequiredAuth.isInForce(view)
             ? Finding.ofTrue(

@@ -37,6 +37,7 @@ final class SpecAcceptedCheck implements ConditionCheck {
             && (reason == Reason.NAME_TAKEN
                 || reason == Reason.VERSION_REFUSED
                 || reason == Reason.TRANSPORT_NOT_CHOSEN
+                || reason == Reason.TLS_KEPT
                 || reason == Reason.PLAINTEXT_REFUSED
                 || reason == Reason.LIMITS_CONFLICT)
         ? Finding.ofFalse(reason, message)

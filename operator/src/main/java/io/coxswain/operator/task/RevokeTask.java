@@ -19,7 +19,6 @@ import io.coxswain.operator.user.Logins;
 import io.coxswain.operator.user.UserPlan;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
-import io.coxswain.operator.view.LeaderView;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -93,7 +92,7 @@ record RevokeTask(String uid, String secret) implements TaskOperation {
   /// Deletes the logins that existed when the task started. A Secret that holds one of them is
   /// deleted first, because the operator would otherwise create the login again from it.
   private Optional<TaskVerdict> replaceLogins(ClusterView view, UserSpec user, Instant started) {
-    Optional<AuthState> store = view.confirmedLeader().flatMap(LeaderView::auth);
+    Optional<AuthState> store = view.confirmedAuth();
     if (store.isEmpty()) {
       return Optional.of(
           TaskVerdict.waitBecause("waiting for a leader to report the logins of " + user.name()));

@@ -57,6 +57,11 @@ public final class Logins {
                 .noneMatch(view::isForeign));
   }
 
+  /// Whether a user's Secret holds a login with a password.
+  public static boolean hasPassword(SecretView secret) {
+    return secret.data().containsKey(PASSWORD);
+  }
+
   private static Optional<Credentials> fromSecret(ClusterView view, UserSpec user) {
     return secret(view, user)
         .map(found -> new Credentials(found.entry(USERNAME), found.entry(PASSWORD)))
@@ -115,7 +120,7 @@ public final class Logins {
 
   private static Optional<Map<String, String>> storedEntries(ClusterView view, UserSpec user) {
     return secret(view, user)
-        .filter(found -> found.data().containsKey(PASSWORD))
+        .filter(Logins::hasPassword)
         .map(found -> Map.of(USERNAME, found.entry(USERNAME), PASSWORD, found.entry(PASSWORD)));
   }
 

@@ -1,6 +1,5 @@
 package io.coxswain.operator.user;
 
-import io.coxswain.crd.v1alpha1.AuthSpec;
 import io.coxswain.crd.v1alpha1.UserSpec;
 import io.coxswain.operator.storeclient.AuthChange;
 import io.coxswain.operator.storeclient.AuthState;
@@ -80,9 +79,8 @@ final class UserComparison {
 
   UserPlan plan() {
     List<UserSpec> wanted = view.spec().wantedUsers();
-    AuthSpec auth = view.spec().auth();
     List<String> kept = UnlistedUsers.kept(view, store);
-    if (auth != null && !auth.judgesCallers()) {
+    if (view.spec().wantsAuthOff()) {
       planDisableAuth();
     }
     wanted.forEach(this::planUpdate);
@@ -90,7 +88,7 @@ final class UserComparison {
         .filter(name -> wanted.stream().noneMatch(user -> user.name().equals(name)))
         .filter(name -> !kept.contains(name))
         .forEach(this::planRemoval);
-    if (auth != null && auth.judgesCallers()) {
+    if (view.spec().wantsAuthOn()) {
       planEnableAuth();
     }
     return new UserPlan(tasks, taken, awaited);

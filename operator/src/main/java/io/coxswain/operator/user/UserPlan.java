@@ -3,7 +3,6 @@ package io.coxswain.operator.user;
 import io.coxswain.operator.storeclient.AuthChange;
 import io.coxswain.operator.storeclient.AuthState;
 import io.coxswain.operator.view.ClusterView;
-import io.coxswain.operator.view.LeaderView;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,7 +37,7 @@ public record UserPlan(List<Task> tasks, List<String> taken, List<String> awaite
 
   /// Computes the plan, or returns empty if the store's current users are unknown.
   public static Optional<UserPlan> of(ClusterView view) {
-    return view.confirmedLeader().flatMap(LeaderView::auth).map(store -> of(view, store));
+    return view.confirmedAuth().map(store -> of(view, store));
   }
 
   /// The names that a user of the spec has in the store: several while its password is rotated.

@@ -36,8 +36,8 @@ public final class ClientAddresses {
           .stream()
           .map(url -> url.replaceFirst("^https?://", ""));
     }
-    return view.objects().stream()
-        .filter(object -> object.key().equals(service) && !view.isForeign(object))
+    return view.object(service.kind(), service.name()).stream()
+        .filter(object -> !view.isForeign(object))
         .flatMap(object -> object.loadBalancerHosts().stream())
         .map(host -> HostAndPort.fromParts(host, ClusterNames.CLIENT_PORT).toString());
   }

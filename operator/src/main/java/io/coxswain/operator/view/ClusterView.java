@@ -234,6 +234,11 @@ public record ClusterView(
     return !owns(object) && !mayAdopt(object);
   }
 
+  /// The users and roles that a confirmed leader has reported in this observation.
+  public Optional<AuthState> confirmedAuth() {
+    return confirmedLeader().flatMap(LeaderView::auth);
+  }
+
   /// The users and roles from the leader, or else the last ones read. Empty if they were never
   /// read.
   public Optional<AuthState> lastKnownAuth() {

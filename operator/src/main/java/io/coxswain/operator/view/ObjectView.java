@@ -1,5 +1,6 @@
 package io.coxswain.operator.view;
 
+import io.coxswain.crd.v1alpha1.SecretTemplateSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.Optional;
 /// @param loadBalancerHosts the IP addresses and DNS names of its load balancer, if it is a Service
 /// @param publicLoadBalancer whether it is a Service that the whole internet can reach
 /// @param keptPodTemplate see [ClusterNames#POD_TEMPLATE_ANNOTATION]
+/// @param userSecretMetadata the labels and annotations of a user's Secret, without the applied hash
 public record ObjectView(
     String kind,
     String name,
@@ -27,7 +29,8 @@ public record ObjectView(
     Map<String, String> data,
     List<String> loadBalancerHosts,
     boolean publicLoadBalancer,
-    Optional<String> keptPodTemplate) {
+    Optional<String> keptPodTemplate,
+    Optional<SecretTemplateSpec> userSecretMetadata) {
   /// Creates the view of an object that is neither a ConfigMap nor a Service.
   public ObjectView(
       String kind,
@@ -50,6 +53,7 @@ public record ObjectView(
         Map.of(),
         List.of(),
         false,
+        Optional.empty(),
         Optional.empty());
   }
 

@@ -55,7 +55,8 @@ public class ModelObserver extends Observer {
         parsed.data(),
         parsed.loadBalancerHosts(),
         parsed.publicLoadBalancer(),
-        parsed.keptPodTemplate());
+        parsed.keptPodTemplate(),
+        parsed.userSecretMetadata());
   }
 
   /// Invalidates the cache after any change, as a watch of all objects would.

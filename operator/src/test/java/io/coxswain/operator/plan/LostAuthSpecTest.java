@@ -1,17 +1,23 @@
 package io.coxswain.operator.plan;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.AuthSpec;
+import io.coxswain.crd.v1alpha1.ConnectionStatus;
 import io.coxswain.crd.v1alpha1.LimitsSpecBuilder;
+import io.coxswain.crd.v1alpha1.SecretTemplateSpec;
 import io.coxswain.crd.v1alpha1.TlsSpec;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelUsers;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
 import io.coxswain.operator.storeclient.AuthState;
+import io.coxswain.operator.view.ObjectView;
 import io.coxswain.operator.view.SecretView;
 import io.coxswain.operator.view.Transport;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +35,10 @@ class LostAuthSpecTest {
       new AuthSpec(
           true,
           List.of(
-              ModelUsers.APP.withLimits(LimitsSpecBuilder.builder().keys(9L).build()),
+              ModelUsers.APP
+                  .withLimits(LimitsSpecBuilder.builder().keys(9L).build())
+                  .withSecretTemplate(
+                      new SecretTemplateSpec(Map.of("team", "shop"), Map.of("copy-to", "web"))),
               ModelUsers.HUMAN));
 
   enum Beside {
@@ -54,14 +63,7 @@ class LostAuthSpecTest {
     AuthState users = cluster.users.state();
     Map<String, SecretView> secrets = Map.copyOf(cluster.secrets);
 
-    cluster.auth = null;
-    if (beside == Beside.RECREATED_STORE_CLUSTER) {
-      cluster.deleteAndApplyAgain();
-      cluster.adoptExisting = true;
-    }
-    if (beside == Beside.OPERATOR_RESTART) {
-      cluster.restartOperator();
-    }
+    loseAuth(beside);
     List<String> events = new ArrayList<>();
     cluster.operator.eventSink = event -> events.add(event.getType() + " " + event.getReason());
     assertThat(world.settle()).isTrue();
@@ -77,6 +79,56 @@ class LostAuthSpecTest {
     assertThat(world.settle()).isTrue();
     assertThat(cluster.users.state()).isEqualTo(users);
     assertThat(condition("AuthReady")).startsWith("True AuthEnabled");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void certificatesAreRenewedAndLoginsStay(Beside beside) {
+    Map<String, SecretView> before = Map.copyOf(cluster.secrets);
+    loseAuth(beside);
+
+    for (int month = 0; month < 6; month++) {
+      cluster.advance(Duration.ofDays(30).toMillis());
+      assertThat(world.settle()).isTrue();
+    }
+
+    assertThat(cluster.status.connectionUsers()).hasSize(3);
+    for (ConnectionStatus.User user : cluster.status.connectionUsers()) {
+      SecretView old = requireNonNull(before.get(user.secretName()));
+      SecretView renewed = requireNonNull(cluster.secrets.get(user.secretName()));
+      X509Certificate first = old.keyedCertificate().orElseThrow().certificate();
+      X509Certificate last = renewed.keyedCertificate().orElseThrow().certificate();
+      assertThat(last.getNotAfter().toInstant())
+          .isAfter(first.getNotAfter().toInstant().plus(Duration.ofDays(90)));
+      assertThat(last.getSubjectX500Principal()).isEqualTo(first.getSubjectX500Principal());
+      assertThat(renewed.data().keySet()).isEqualTo(old.data().keySet());
+      assertThat(renewed.entry("password")).isEqualTo(old.entry("password"));
+    }
+  }
+
+  @Test
+  void aSecretKeepsTheMetadataOfItsTemplate() {
+    loseAuth(Beside.OPERATOR_RESTART);
+    cluster.advance(Duration.ofDays(90).toMillis());
+    assertThat(world.settle()).isTrue();
+
+    SecretTemplateSpec metadata =
+        requireNonNull(cluster.objects.get(new ObjectView.Key("Secret", "config-user-app")))
+            .userSecretMetadata()
+            .orElseThrow();
+    assertThat(metadata.labels()).containsEntry("team", "shop");
+    assertThat(metadata.annotations()).containsEntry("copy-to", "web");
+  }
+
+  private void loseAuth(Beside beside) {
+    cluster.auth = null;
+    if (beside == Beside.RECREATED_STORE_CLUSTER) {
+      cluster.deleteAndApplyAgain();
+      cluster.adoptExisting = true;
+    }
+    if (beside == Beside.OPERATOR_RESTART) {
+      cluster.restartOperator();
+    }
   }
 
   @Test
@@ -121,7 +173,7 @@ class LostAuthSpecTest {
       assertThat(cluster.pods.values())
           .allMatch(pod -> pod.template().transport() == Transport.TLS_PEERS);
     }
-    assertThat(condition("Ready")).startsWith("False PlaintextRefused: spec.tls is missing");
+    assertThat(condition("Ready")).startsWith("False TlsKept: spec.tls is missing");
 
     cluster.tls = TlsSpec.STANDARD.withAllowPlaintext(true);
     cluster.auth = new AuthSpec(false, null);

@@ -102,6 +102,6 @@ class TransportChoiceTest {
     world.run(60);
 
     assertThat(cluster.pods).isEqualTo(pods);
-    assertThat(condition("Ready")).startsWith("False PlaintextRefused: spec.tls is missing");
+    assertThat(condition("Ready")).startsWith("False TlsKept: spec.tls is missing");
   }
 }

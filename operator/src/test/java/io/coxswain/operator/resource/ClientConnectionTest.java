@@ -154,6 +154,7 @@ class ClientConnectionTest {
                     Map.of(),
                     hosts,
                     true,
+                    Optional.empty(),
                     Optional.empty())));
     assertThat(CertificateProfile.of(view, CertificatePlane.SERVER).hosts()).containsAll(hosts);
     Map<String, SecretView> issued = Certificates.desiredSecrets(view);

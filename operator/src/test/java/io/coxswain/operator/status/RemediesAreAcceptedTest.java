@@ -141,11 +141,11 @@ class RemediesAreAcceptedTest {
 
   @Test
   void tlsThatTheMembersHaveKeptCanBePutBack() throws IOException, InterruptedException {
-    String condition = "conditions: [{type: Reported, reason: PlaintextRefused, message: '%s'}]";
-    createPaused("", condition.formatted("the operator creates no load balancer"));
+    String condition = "conditions: [{type: Reported, reason: %s}]";
+    createPaused("", condition.formatted("PlaintextRefused"));
     assertThatThrownBy(() -> patchSpec("tls: {}")).hasMessageContaining("in one step");
 
-    patchStatus(condition.formatted("spec.tls is missing, but the members keep TLS"));
+    patchStatus(condition.formatted("TlsKept"));
     patchSpec("tls: {}");
   }
 
