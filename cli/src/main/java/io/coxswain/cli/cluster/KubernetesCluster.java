@@ -86,12 +86,12 @@ public final class KubernetesCluster implements Cluster {
     StoreCluster resource =
         Optional.ofNullable(resourceClient(StoreCluster.class).withName(names.name()).get())
             .orElseThrow(() -> namespace.notFoundError("no StoreCluster " + names.name()));
-    firstSeenClusterId.compareAndSet(null, status(resource).clusterId());
+    firstSeenClusterId.compareAndSet(null, status(resource).idForTasks(resource.getMetadata().getUid()));
     return resource;
   }
 
-  /// The first `status.clusterId` that this command has read, which is the cluster that the user
-  /// was asked about. Empty if the cluster has no ID yet.
+  /// The `clusterId` for a task, from the first StoreCluster that this command has read, which is the
+  /// one that the user was asked about. Empty if it has read none.
   public Optional<String> firstSeenClusterId() {
     return Optional.ofNullable(firstSeenClusterId.get());
   }

@@ -85,6 +85,13 @@ public record StoreClusterStatus(
     return recoveries == null ? List.of() : recoveries;
   }
 
+  /// The value with which a StoreTask's `clusterId` names this cluster.
+  ///
+  /// @param uid the StoreCluster's UID
+  public String idForTasks(String uid) {
+    return clusterId == null ? uid : clusterId;
+  }
+
   /// The entries of `connection.users`; empty if there are none.
   public List<ConnectionStatus.User> connectionUsers() {
     return connection == null || connection.users() == null ? List.of() : connection.users();

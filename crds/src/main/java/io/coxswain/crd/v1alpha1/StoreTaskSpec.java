@@ -84,12 +84,21 @@ public record StoreTaskSpec(
         @Nullable Revoke revoke,
     @JsonPropertyDescription(
             "The status.clusterId of the cluster that the task is meant for, in quotes. The"
-                + " operator rejects the task if the cluster has another ID. Set it in every task"
-                + " that can discard data. Default: any cluster with this name.")
-        @Size(max = 16) @Pattern("^[0-9a-f]{1,16}$") @Nullable String clusterId)
+                + " operator rejects the task if the cluster has another ID. While the cluster has"
+                + " none, give the StoreCluster's UID. Required for restore, recoverQuorum,"
+                + " giveUpSite and a forced promote. Default: any cluster with this name.")
+        @Size(max = 36) @Pattern("^([0-9a-f]{1,16}|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})$") @Nullable String clusterId)
     implements StoreTaskSpecBuilder.With {
 
   private static final int DEADLINE_SECONDS = 600;
+
+  /// Whether the task could discard the data of a later cluster with the same name.
+  public boolean needsClusterId() {
+    return restore != null
+        || recoverQuorum != null
+        || giveUpSite != null
+        || (promote != null && Boolean.TRUE.equals(promote.force()));
+  }
 
   /// Transfers leadership to a member, or to the best candidate if `to` is null.
   public static StoreTaskSpec moveLeader(String cluster, @Nullable String to) {

@@ -154,15 +154,18 @@ public final class StoreTaskRule implements Rule {
   /// Why the task is not meant for this cluster; empty if it is. Only a task that has not started is
   /// checked, because a restore and a quorum recovery change the cluster ID.
   private static Optional<String> checkClusterId(ClusterView view, TaskView task) {
-    String actual = view.status().clusterId();
-    return Optional.ofNullable(task.spec().clusterId())
-        .filter(wanted -> !wanted.equals(actual))
-        .map(wanted ->
-            actual == null
-                ? "spec.clusterId is %s, but this cluster has no status.clusterId yet. Nothing was changed. If this is the right cluster, create the task without clusterId"
-                    .formatted(wanted)
-                : "spec.clusterId is %s, but this cluster's ID is %s. Nothing was changed. Check the context and the namespace; a restore or quorum recovery also changes the ID"
-                    .formatted(wanted, actual));
+    String actual = view.status().idForTasks(view.uid());
+    String wanted = task.spec().clusterId();
+    if (wanted == null) {
+      return Optional.of(
+              "spec.clusterId is missing, so the task could also discard the data of a later cluster with this name. Nothing was changed. Create it again with clusterId: \"%s\""
+                  .formatted(actual))
+          .filter(_ -> task.spec().needsClusterId());
+    }
+    return Optional.of(
+            "spec.clusterId is %s, but this cluster's ID is %s. Nothing was changed. Check the context and the namespace; a restore or quorum recovery also changes the ID"
+                .formatted(wanted, actual))
+        .filter(_ -> !wanted.equals(actual));
   }
 
   /// Rejects the tasks that a program of the members' image carries out, if that image is outdated.

@@ -27,7 +27,15 @@ import java.util.stream.Stream;
 /// [ClusterNames#REPEAT_ANNOTATION]. This class is also the planner rule that copies the record to
 /// PVCs that lack it.
 public final class SucceededTasks implements Rule {
-  private static final int KEPT_MAX = 100;
+  /// Ends the line of a `replaceMember` task. Such tasks are frequent, and lose no data if they run
+  /// again, so they are counted apart and cannot push another task out of the record.
+  private static final String REPLACEMENT = " replaceMember";
+
+  private static final int REPLACEMENTS_MAX = 100;
+
+  /// With the longest names, the record stays below the 256 KiB that annotations may have.
+  private static final int OTHERS_MAX = 600;
+
   private static final int HASH_LETTERS = 12;
 
   @Override
@@ -39,7 +47,7 @@ public final class SucceededTasks implements Rule {
   /// The next step in recording a task that has just succeeded; empty if the task is already
   /// recorded or is not destructive.
   static Optional<Decision.Act> planRecordSuccess(ClusterView view, TaskView task, Begun begun) {
-    String line = begun.at() + nameAndSpecHash(task) + hash(task.repeat());
+    String line = begun.at() + nameAndSpecHash(task) + hash(task.repeat()) + (task.spec().replaceMember() == null ? "" : REPLACEMENT);
     return isDestructive(task.spec())
         ? planAnnotationUpdate(view, Stream.concat(recordedLines(view), Stream.of(line)))
         : Optional.empty();
@@ -103,8 +111,13 @@ public final class SucceededTasks implements Rule {
 
   private static Optional<Decision.Act> planAnnotationUpdate(
       ClusterView view, Stream<String> lines) {
+    List<String> all = lines.distinct().sorted(Comparator.reverseOrder()).toList();
     List<String> newest =
-        lines.distinct().sorted(Comparator.reverseOrder()).limit(KEPT_MAX).toList();
+        Stream.concat(
+                all.stream().filter(line -> line.endsWith(REPLACEMENT)).limit(REPLACEMENTS_MAX),
+                all.stream().filter(line -> !line.endsWith(REPLACEMENT)).limit(OTHERS_MAX))
+            .sorted(Comparator.reverseOrder())
+            .toList();
     return view.volumes().values().stream()
         // Include a Terminating PVC that is in use, because it may be the only PVC until its data
         // is migrated.

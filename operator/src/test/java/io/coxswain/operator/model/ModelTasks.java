@@ -31,8 +31,16 @@ public final class ModelTasks {
     this.cluster = cluster;
   }
 
-  /// Somebody creates one.
+  /// Somebody creates one, with the cluster's ID if the task needs one.
   public void ask(String name, StoreTaskSpec spec) {
+    askAsWritten(
+        name,
+        spec.needsClusterId() && spec.clusterId() == null
+            ? spec.withClusterId(cluster.status.idForTasks(cluster.uid))
+            : spec);
+  }
+
+  public void askAsWritten(String name, StoreTaskSpec spec) {
     create(name, "uid-of-" + name, spec, "");
   }
 
@@ -45,7 +53,13 @@ public final class ModelTasks {
     if (task.status().phase() == Phase.SUCCEEDED && task.repeat().equals(repeat)) {
       returned.add(uid);
     }
-    create(task.name(), uid, task.spec(), repeat);
+    // A person who asks again also writes the present ID.
+    boolean asksAgain = !task.repeat().equals(repeat) && task.spec().needsClusterId();
+    create(
+        task.name(),
+        uid,
+        asksAgain ? task.spec().withClusterId(cluster.status.idForTasks(cluster.uid)) : task.spec(),
+        repeat);
   }
 
   private void create(String name, String uid, StoreTaskSpec spec, String repeat) {

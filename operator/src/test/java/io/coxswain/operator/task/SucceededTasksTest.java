@@ -1,5 +1,8 @@
 package io.coxswain.operator.task;
 
+import java.util.stream.Stream;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.BackupStorageSpecBuilder;
@@ -148,5 +151,42 @@ class SucceededTasksTest {
     StoreTaskSpec move = StoreTaskSpec.moveLeader("config", null);
     assertThat(run("move", move)).isEqualTo(Phase.SUCCEEDED);
     assertThat(recreate(last(), "")).isEqualTo(Phase.SUCCEEDED);
+  }
+
+  static Stream<StoreTaskSpec> tasksThatNeedTheClusterId() {
+    return Stream.of(
+        RESTORE,
+        StoreTaskSpec.recoverQuorum("config", null, null),
+        StoreTaskSpec.giveUpSite("config", "west"),
+        StoreTaskSpec.promote("config", true));
+  }
+
+  @ParameterizedTest
+  @MethodSource("tasksThatNeedTheClusterId")
+  void aTaskThatGitCouldApplyToALaterClusterIsRejectedWithTheValueToWrite(StoreTaskSpec spec) {
+    cluster.tasks.askAsWritten("from-git", spec);
+    assertThat(settle()).isEqualTo(Phase.REJECTED);
+    assertThat(last().status().message()).endsWith("clusterId: \"" + cluster.clusterId + "\"");
+
+    cluster.tasks.askAsWritten("by-uid", spec.withClusterId(cluster.uid));
+    assertThat(settle()).isEqualTo(Phase.REJECTED);
+    assertThat(last().status().message()).contains("this cluster's ID is " + cluster.clusterId);
+  }
+
+  @Test
+  void replacementsDoNotPushAnotherTaskOutOfTheRecord() {
+    cluster.tasks.ask("undo", RESTORE);
+    assertThat(settle()).isEqualTo(Phase.SUCCEEDED);
+    TaskView restore = last();
+    cluster.volumes.replaceAll((_, volume) ->
+        volume.withSucceededTasks(
+            Stream.concat(
+                    volume.succeededTasks().stream(),
+                    IntStream.range(0, 700).mapToObj("9999 task-%d a b replaceMember"::formatted))
+                .toList()));
+    assertThat(world.settle()).isTrue();
+
+    assertThat(cluster.volumes.values()).allMatch(volume -> volume.succeededTasks().size() == 101);
+    assertThat(SucceededTasks.checkNotRepeated(ModelViews.of(cluster), restore)).isPresent();
   }
 }
