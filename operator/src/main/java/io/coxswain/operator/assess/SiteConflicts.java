@@ -37,7 +37,7 @@ public final class SiteConflicts {
         .flatMap(record -> record.site(Sites.localSiteName(view)))
         .filter(site -> site.getGivenUp() && site.getUid().equals(view.uid()))
         .map(site ->
-            "site %s was given up; delete this StoreCluster and its PVCs, and add the site again if you need it"
+            "site %s was given up; once the other sites are Ready, delete this StoreCluster and its PVCs, and add the site again if you need it"
                 .formatted(site.getName()));
   }
 

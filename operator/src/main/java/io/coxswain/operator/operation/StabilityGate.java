@@ -1,5 +1,6 @@
 package io.coxswain.operator.operation;
 
+import io.coxswain.operator.assess.volume.TerminatingVolumes;
 import io.coxswain.operator.assess.membership.BrokenLink;
 import io.coxswain.operator.assess.membership.ConnectedQuorum;
 import io.coxswain.operator.assess.membership.Health;
@@ -36,6 +37,19 @@ public final class StabilityGate {
   /// spec asks. A repair does not wait for a maintenance window.
   public static Optional<String> checkForRepair(Situation situation, String action) {
     ClusterView view = situation.view();
+    Duration stable = view.spec().wantedUpdate().stable();
+    return checkForRescue(situation, action)
+        .or(() ->
+            view.votersHealthyFor(stable)
+                ? Optional.empty()
+                : Optional.of(
+                    "%s when all voters have been healthy for %d s"
+                        .formatted(action, stable.toSeconds())));
+  }
+
+  /// Requires only that all members are ready and all voters healthy, for data that a delay endangers.
+  public static Optional<String> checkForRescue(Situation situation, String action) {
+    ClusterView view = situation.view();
     if (situation.health().isEmpty()) {
       return Optional.of(action + " when the cluster has a confirmed leader");
     }
@@ -50,11 +64,7 @@ public final class StabilityGate {
           "%s when all voters are healthy; unhealthy: %s"
               .formatted(action, String.join(", ", health.unhealthyPods(view))));
     }
-    Duration stable = view.spec().wantedUpdate().stable();
-    return view.votersHealthyFor(stable)
-        ? Optional.empty()
-        : Optional.of(
-            "%s when all voters have been healthy for %d s".formatted(action, stable.toSeconds()));
+    return Optional.empty();
   }
 
   /// Requires that the remaining healthy voters can reach each other, so that any of them can lead.
@@ -89,8 +99,9 @@ public final class StabilityGate {
     return BrokenLink.findAmong(situation.view(), voters).stream()
         .findFirst()
         .map(link ->
-            "%s %s when %s can connect to %s; if this lasts, check DNS and port 2380 between them, or delete the pod of one of the two"
-                .formatted(pod, verb, situation.podOf(link.from()), situation.podOf(link.to())));
+            "%s %s when %s can connect to %s; if this lasts, check DNS and port 2380 between them%s"
+                .formatted(pod, verb, situation.podOf(link.from()), situation.podOf(link.to()),
+ TerminatingVolumes.all(situation.view()).isEmpty() ? ", or delete the pod of one of the two" : ""));
   }
 
   /// Checks the links before a removal. Removing a learner or an unhealthy voter does not weaken

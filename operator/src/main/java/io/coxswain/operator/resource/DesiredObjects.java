@@ -1,5 +1,7 @@
 package io.coxswain.operator.resource;
 
+import java.util.stream.Stream;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.coxswain.operator.assess.PlanSettings;
 import io.coxswain.operator.assess.SiteBudget;
 import io.coxswain.operator.assess.Sites;
@@ -80,7 +82,17 @@ public record DesiredObjects(
     if (view.specProblems().isEmpty()) {
       addFromSpec(view, settings, wanted, surplus);
     }
-    if (Sites.isMultiSite(view) && SiteBudget.isOmitted(view)) {
+    addDisruptionBudget(view, genesis, wanted, surplus);
+    return new DesiredObjects(
+        objectsToApply(view, wanted), surplus, pendingVolumeMarks(view), outdatedVolumes(view));
+  }
+
+  private static void addDisruptionBudget(
+      ClusterView view, List<String> genesis, List<HasMetadata> wanted, List<ObjectView> surplus) {
+    Optional<PodDisruptionBudget> closed = DisruptionBudgets.closed(view);
+    if (closed.isPresent()) {
+      wanted.add(closed.get());
+    } else if (Sites.isMultiSite(view) && SiteBudget.isOmitted(view)) {
       findOwned(view, "PodDisruptionBudget", view.names().disruptionBudget())
           .ifPresent(surplus::add);
     } else if (Sites.isMultiSite(view)) {
@@ -92,8 +104,6 @@ public record DesiredObjects(
       }
       surplusPdb(view, voters).ifPresent(surplus::add);
     }
-    return new DesiredObjects(
-        objectsToApply(view, wanted), surplus, pendingVolumeMarks(view), outdatedVolumes(view));
   }
 
   /// Only the writes that store the revoked certificates.
@@ -112,10 +122,13 @@ public record DesiredObjects(
   }
 
   /// Updates only the retention of PVCs and Secrets. A paused cluster can still be deleted, and
-  /// they must then be kept or deleted together.
+  /// they must then be kept or deleted together. A PDB still closes for a deleted PVC.
   private static DesiredObjects retentionUpdates(ClusterView view) {
     return new DesiredObjects(
-        List.copyOf(Secrets.retentionUpdates(view)),
+        Stream.concat(
+                objectsToApply(view, List.copyOf(DisruptionBudgets.closed(view).stream().toList())).stream(),
+                Secrets.retentionUpdates(view).stream())
+            .toList(),
         List.of(),
         pendingVolumeMarks(view).stream()
             .filter(mark ->

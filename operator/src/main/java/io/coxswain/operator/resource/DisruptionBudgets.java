@@ -1,5 +1,6 @@
 package io.coxswain.operator.resource;
 
+import io.coxswain.operator.assess.volume.TerminatingVolumes;
 import io.coxswain.operator.assess.MemoryUpdate;
 import io.coxswain.operator.assess.SiteBudget;
 import io.coxswain.operator.assess.membership.ConnectedQuorum;
@@ -44,6 +45,14 @@ final class DisruptionBudgets {
         ConnectedQuorum.minAvailable(view)
             + (MemoryUpdate.caughtUpLearner(view).isPresent() ? 1 : 0);
     return Optional.of(budget(view, Math.max(QuorumMath.quorum(voters), connected)));
+  }
+
+  /// The PDB that refuses all evictions; empty unless one could destroy a needed copy of the data. A
+  /// PDB cannot protect one pod alone. It asks for more pods than exist, because a pod that is not
+  /// ready may be evicted while the budget is met.
+  static Optional<PodDisruptionBudget> closed(ClusterView view) {
+    return TerminatingVolumes.firstWithNeededCopy(view)
+        .map(_ -> budget(view, view.pods().size() + 1));
   }
 
   /// The PDB of one site in a multi-site cluster.

@@ -12,6 +12,7 @@ import io.coxswain.operator.assess.membership.Health;
 import io.coxswain.operator.assess.membership.QuorumMath;
 import io.coxswain.operator.assess.rollout.NewerFormat;
 import io.coxswain.operator.assess.volume.Origins;
+import io.coxswain.operator.assess.volume.RecreatedVolumes;
 import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.event.Reason;
@@ -211,6 +212,22 @@ final class AvailableCheck implements ConditionCheck {
             .formatted(view.names().name(), view.names().namespace());
   }
 
+  private static String describeWayBack(ClusterView view, int voters, long responding) {
+    long emptied =
+        view.pods().keySet().stream()
+            .filter(pod -> RecreatedVolumes.isRecreatedAndEmpty(view, pod))
+            .count();
+    String advice = recoveryAdvice(view, responding);
+    String silent =
+        UnresponsiveMembers.describeAll(view)
+            .map(AvailableCheck::truncateMemberList)
+            .orElse("the other members");
+    return voters - emptied < QuorumMath.quorum(voters) && emptied > 0
+        ? "too many PVCs were deleted for the quorum to return, unless their PersistentVolumes were retained; do not delete any PVC that is left; missing: %s; %s"
+            .formatted(silent, advice)
+        : "do not delete any PVC, and bring back %s; %s".formatted(silent, advice);
+  }
+
   private static boolean followsRemoteLeader(ClusterView view) {
     return view.site().isPresent()
         && view.leader().isEmpty()
@@ -257,15 +274,12 @@ final class AvailableCheck implements ConditionCheck {
       }
       return Finding.ofFalse(
           Reason.QUORUM_LOST,
-          "%d of %d voters respond, but a quorum needs %d; do not delete any PVC, and bring back %s; %s"
+          "%d of %d voters respond, but a quorum needs %d; %s"
               .formatted(
                   responding,
                   voters,
                   QuorumMath.quorum(voters),
-                  UnresponsiveMembers.describeAll(view)
-                      .map(AvailableCheck::truncateMemberList)
-                      .orElse("the other members"),
-                  recoveryAdvice(view, responding)));
+                  describeWayBack(view, voters, responding)));
     }
     return Finding.ofFalse(
         Reason.NO_LEADER,

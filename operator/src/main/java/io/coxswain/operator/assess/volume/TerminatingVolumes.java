@@ -50,6 +50,14 @@ public final class TerminatingVolumes {
     return isUsedBy(view, pod) && view.hasFormed() && !isDispensable(view, pod);
   }
 
+  /// The first pod for which [#holdsNeededCopy] is true; empty if there is none.
+  public static Optional<String> firstWithNeededCopy(ClusterView view) {
+    return all(view).stream()
+        .map(VolumeView::pod)
+        .filter(pod -> holdsNeededCopy(view, pod))
+        .findFirst();
+  }
+
   /// Whether the pod's member is a healthy voter, and all other voters are on Terminating PVCs.
   public static boolean holdsOnlySafeCopy(ClusterView view, String pod) {
     List<MemberReport.Listed> sound =
@@ -68,10 +76,7 @@ public final class TerminatingVolumes {
   /// The reason why an operation must not stop all members; empty if no member has needed data on a
   /// Terminating PVC.
   public static Optional<String> reasonNotToStopAll(ClusterView view) {
-    return all(view).stream()
-        .filter(volume -> holdsNeededCopy(view, volume.pod()))
-        .findFirst()
-        .map(volume -> describeDataLoss(view, volume.pod()));
+    return firstWithNeededCopy(view).map(pod -> describeDataLoss(view, pod));
   }
 
   /// A message that says that stopping the pod would destroy its data.

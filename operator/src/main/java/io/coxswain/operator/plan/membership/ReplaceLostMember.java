@@ -1,5 +1,7 @@
 package io.coxswain.operator.plan.membership;
 
+import io.coxswain.operator.assess.volume.TerminatingVolumes;
+import io.coxswain.operator.assess.volume.RecreatedVolumes;
 import io.coxswain.crd.v1alpha1.OperationStatus;
 import io.coxswain.operator.assess.membership.Health;
 import io.coxswain.operator.assess.membership.QuorumMath;
@@ -68,8 +70,13 @@ public final class ReplaceLostMember implements Rule {
       Situation situation, String pod, MemberReport.Listed member) {
     ClusterView view = situation.view();
     String lost = pod + " " + LostData.of(view, pod).orElseThrow().description();
+    // The pause limits the harm of an unknown cause. Deleted PVCs are a known one, and their data
+    // cannot move until this member is replaced.
     Optional<Instant> pause =
-        Replacements.pausedUntil(view, situation.settings().replacementPause());
+        Replacements.pausedUntil(view, situation.settings().replacementPause())
+            .filter(_ ->
+                TerminatingVolumes.all(view).isEmpty()
+                    && !RecreatedVolumes.isRecreatedAndEmpty(view, pod));
     if (pause.isPresent()) {
       return waitDecision(
           "%s shortly after another member was replaced, so its replacement is delayed until %s; find out what is damaging the volumes"

@@ -111,7 +111,7 @@ public final class MigrateVolumes implements Rule {
     return Optional.of(
         (urgent.isEmpty()
                 ? StabilityGate.checkForDisruption(situation, what)
-                : StabilityGate.checkForRepair(situation, what))
+                : StabilityGate.checkForRescue(situation, what))
             .map(MigrateVolumes::waitDecision)
             .orElseGet(() -> removeNextMember(situation, pods)));
   }

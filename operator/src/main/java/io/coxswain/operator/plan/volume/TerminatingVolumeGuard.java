@@ -33,7 +33,21 @@ public final class TerminatingVolumeGuard {
     return stoppedPods(view, act.step()).stream()
         .filter(pod -> TerminatingVolumes.holdsNeededCopy(view, pod))
         .findFirst()
-        .map(pod -> waitOrBlock(view, act, pod));
+        .map(pod -> waitOrBlock(view, act, pod))
+        .or(() -> awaitOpenBudget(view, act.step()));
+  }
+
+  /// The PDB refuses the evictions of all pods while one must be protected.
+  private static Optional<Decision> awaitOpenBudget(ClusterView view, Step step) {
+    return step instanceof Step.EvictPod(PodView evicted)
+        ? TerminatingVolumes.firstWithNeededCopy(view)
+            .map(pod ->
+                new Decision.Wait(
+                    Reason.VOLUME_TERMINATING,
+                    "%s restarts when the data of %s has moved off its Terminating PVC"
+                        .formatted(evicted.name(), pod),
+                    RECHECK))
+        : Optional.empty();
   }
 
   private static List<String> stoppedPods(ClusterView view, Step step) {

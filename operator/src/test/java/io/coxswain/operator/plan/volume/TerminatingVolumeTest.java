@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.crd.v1alpha1.LeadershipSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.UpdateSpecBuilder;
+import io.coxswain.operator.assess.volume.TerminatingVolumes;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelPod;
+import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.view.VolumeView;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -58,6 +61,65 @@ class TerminatingVolumeTest {
     scenario.cluster.names.pods(3).forEach(scenario.cluster.disks::deleteByHand);
     scenario.stepsUntilRest();
     assertThat(scenario.cluster.volumes.values()).hasSize(3).noneMatch(VolumeView::isDeleting);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1", "3, 1", "3, 3", "5, 5"})
+  void noEvictionIsAllowedUntilTheDataHasMoved(int replicas, int deleted) {
+    VolumeScenario scenario = new VolumeScenario(replicas);
+    ModelCluster cluster = scenario.cluster;
+    int before = cluster.minAvailable;
+    cluster.update = UpdateSpecBuilder.builder().minStableSeconds(600).build();
+    cluster.names.pods(deleted).forEach(cluster.disks::deleteByHand);
+
+    scenario.runUntil(() -> {
+      scenario.run(1);
+      boolean endangered =
+          TerminatingVolumes.firstWithNeededCopy(ModelViews.of(cluster)).isPresent();
+      assertThat(!endangered || cluster.minAvailable >= cluster.pods.size()).isTrue();
+      return !endangered;
+    });
+
+    scenario.stepsUntilRest();
+    scenario.run(1);
+    assertThat(cluster.minAvailable).isEqualTo(before);
+  }
+
+  @Test
+  void aPausedClusterRefusesEvictionsToo() {
+    VolumeScenario scenario = new VolumeScenario(1);
+    scenario.cluster.paused = true;
+    scenario.cluster.disks.deleteByHand("config-0");
+    scenario.run(1);
+
+    assertThat(scenario.cluster.minAvailable).isEqualTo(2);
+  }
+
+  @Test
+  void membersWhosePvcsWereDeletedAreReplacedWithoutAPause() {
+    VolumeScenario scenario = new VolumeScenario(3);
+    ModelCluster cluster = scenario.cluster;
+    long start = cluster.upMillis;
+    for (String pod : List.of("config-1", "config-2")) {
+      cluster.disks.deleteByHand(pod);
+      cluster.deletePod(pod);
+      assertThat(scenario.stepsUntilRest()).contains("AddLearner " + pod);
+    }
+
+    assertThat(Duration.ofMillis(cluster.upMillis - start)).isLessThan(Duration.ofMinutes(5));
+  }
+
+  @Test
+  void theStatusDoesNotAskForAMemberWhosePvcIsGone() {
+    VolumeScenario scenario = new VolumeScenario(1);
+    scenario.run(1);
+    scenario.cluster.disks.deleteByHand("config-0");
+    scenario.cluster.deletePod("config-0");
+    scenario.run(120);
+
+    assertThat(scenario.condition("Available").message())
+        .contains("PVCs were deleted", "everything-lost.md")
+        .doesNotContain("bring back");
   }
 
   @Test
