@@ -171,9 +171,11 @@ class DisasterDrillTest {
     west.store().awaitReason("ReplicationHealthy", "PrimaryNotFenced");
   }
 
-  /// Applies the old manifest twice: by mistake without the west's credentials, and then with them.
+  /// Applies the old manifest twice: against all advice without the west's credentials, and then with them.
   private void rebuildFromGit(DrillSite east) throws IOException {
     applyInEast(eastManifest());
+    east.store().awaitReason("Ready", "EarlierBackupsFound");
+    east.store().startAnyway();
     east.store().awaitReason("ReplicationHealthy", "BootstrapUnchecked");
     east.store().awaitReason("AuthReady", "AuthEnabled");
     run(commands("## A rebuilt site", "standby-credentials"));
@@ -183,6 +185,7 @@ class DisasterDrillTest {
     run(commands(FAIL_BACK, "delete"));
 
     applyInEast(eastManifest());
+    east.store().startAnyway();
     east.store().awaitReason("ReplicationHealthy", "RemoteHasData");
     assertThat(east.store().volumes()).isEmpty();
   }

@@ -52,6 +52,8 @@ class StandbyTest {
   @Test
   void aPairSwitchesOverAndBackAndThenFailsOver(@TempDir Path directory) throws IOException {
     east.createAgain(SPEC.formatted(1, "Primary", "west", TestBed.NAMESPACE));
+    east.awaitReason("Ready", "RemoteNotChecked");
+    east.startAnyway();
     east.awaitReason("AuthReady", "AuthEnabled");
     east.awaitReason("ReplicationHealthy", "BootstrapUnchecked");
     put("east", east, "before");

@@ -154,6 +154,13 @@ final class StoreUnderTest implements AutoCloseable {
         : conditions.stream().filter(condition -> condition.type().equals(type)).findFirst();
   }
 
+  /// Confirms the bootstrap, as a status that waits for it asks.
+  void startAnyway() {
+    patch(
+        "{\"metadata\":{\"annotations\":{\"coxswain.dev/start-anyway\":\"%s\"}}}"
+            .formatted(resource().get().getMetadata().getUid()));
+  }
+
   /// Changes the spec by a JSON merge patch.
   void patch(String json) {
     resource()

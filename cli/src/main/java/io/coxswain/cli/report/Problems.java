@@ -57,6 +57,7 @@ final class Problems {
       Set.of(
           Reason.BOOTSTRAPPING,
           Reason.MEMBERS_STARTING,
+          Reason.SEARCHING_BACKUPS,
           Reason.CHECKING_REMOTE,
           Reason.HIBERNATING,
           Reason.RESTORING,

@@ -133,6 +133,10 @@ public final class Messages {
 
   public static final String BACKUP_FIXED =
       "the spec of a StoreBackup is immutable: create a new one";
+  public static final String RESTORE_IF_AVAILABLE =
+      "ifAvailable restores the latest backup in the storage of spec.backup; remove it, or remove"
+          + " from and at";
+
   public static final String RESTORE_FROM =
       "backup cannot be combined with storage, clusterId or file, because a StoreBackup records its"
           + " own location";

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 /// The data to bootstrap a cluster from, or to restore it to.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@ValidationRule(
+    value = "!has(self.ifAvailable) || !self.ifAvailable || !(has(self.from) || has(self.at))",
+    message = Messages.RESTORE_IF_AVAILABLE)
 @RecordBuilder
 public record RestoreSpec(
     @JsonPropertyDescription("The backups to restore from. Default: the storage in spec.backup.")
@@ -33,8 +36,19 @@ public record RestoreSpec(
                 + " including access that was revoked since. The operator then applies spec.auth."
                 + " Default: false, which keeps those of the running cluster, or revokes all roles"
                 + " if no cluster runs.")
-        @Nullable Boolean usersFromBackup)
+        @Nullable Boolean usersFromBackup,
+    @JsonPropertyDescription(
+            "Starts a new cluster empty if spec.backup's storage has no backup of this namespace"
+                + " and name, and restores the latest one otherwise. The cluster waits if the"
+                + " storage cannot be read, has several such histories, or is still being written"
+                + " to. A StoreTask always restores. Default: false.")
+        @Nullable Boolean ifAvailable)
     implements RestoreSpecBuilder.With {
+
+  /// The value of `ifAvailable`.
+  public boolean mayStartEmpty() {
+    return Boolean.TRUE.equals(ifAvailable);
+  }
 
   /// The source of a restore.
   @JsonIgnoreProperties(ignoreUnknown = true)

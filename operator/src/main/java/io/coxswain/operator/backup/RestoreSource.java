@@ -44,6 +44,21 @@ public sealed interface RestoreSource {
   /// The objects that name the source could not be read. The restore neither proceeds nor fails.
   record Unknown(String why) implements RestoreSource {}
 
+  /// Whether this source may be that history in the storage of `spec.backup`. A source that cannot be
+  /// read counts as none.
+  default boolean mayBeHistory(ClusterView view, String clusterId) {
+    if (!(this instanceof Stored(BackupStorageSpec storage, List<String> flags))) {
+      return false;
+    }
+    boolean chooses =
+        flags.stream().anyMatch(flag -> flag.startsWith("--cluster-id=") || flag.startsWith("--file="));
+    return chooses
+        ? flags.contains("--cluster-id=" + clusterId)
+        : Optional.ofNullable(view.spec().backup())
+            .filter(backup -> backup.storage().equals(storage))
+            .isPresent();
+  }
+
   /// @param kind the objects that could not be listed, in the plural
   static RestoreSource unknown(String kind) {
     return new Unknown(
@@ -96,6 +111,9 @@ public sealed interface RestoreSource {
       return ofBackup(view, from.backup(), flags);
     }
     flags.add("file", from.file());
+    if (spec.mayStartEmpty()) {
+      flags.add("cluster-name", view.names().nameInBackups());
+    }
     if (from.storage() != null) {
       return new Stored(from.storage(), flags.add("cluster-id", from.clusterId()).list());
     }

@@ -56,22 +56,34 @@ public final class Restores {
   /// The ID of the restore that the bootstrap waits for; empty if there is none. The ID is derived
   /// from the spec, so correcting the spec starts a new restore.
   public static Optional<String> bootstrapRestoreId(ClusterView view) {
-    StoreClusterSpec spec = view.spec();
     boolean waits =
-        spec.bringsData()
+        bootstrapsWithData(view)
             && !view.hasFormed()
             && view.pods().values().stream().noneMatch(PodView::ready)
             && restoreInPhase(view, Phase.SUCCEEDED).isEmpty();
-    return waits
-        ? Optional.of(
-            deriveRestoreId(
-                Arrays.asList(
-                    view.uid(),
-                    spec.startsAsStandby() ? spec.standby() : spec.restore(),
-                    spec.backup(),
-                    RestoredUsers.defaultFlag(view),
-                    BootstrapSpecFingerprints.fingerprint(spec))))
-        : Optional.empty();
+    return waits ? Optional.of(specRestoreId(view)) : Optional.empty();
+  }
+
+  /// Whether the first member must start from a backup, from etcd or from a primary.
+  public static boolean bootstrapsWithData(ClusterView view) {
+    return view.spec().bringsData() && !BackupSearch.hasChosenEmptyStart(view);
+  }
+
+  /// Whether a restore has succeeded, or that of the current spec is running.
+  static boolean hasBegunBootstrapRestore(ClusterView view) {
+    return restoreInPhase(view, Phase.SUCCEEDED).isPresent()
+        || runningRestore(view).filter(found -> found.id().equals(specRestoreId(view))).isPresent();
+  }
+
+  private static String specRestoreId(ClusterView view) {
+    StoreClusterSpec spec = view.spec();
+    return deriveRestoreId(
+        Arrays.asList(
+            view.uid(),
+            spec.startsAsStandby() ? spec.standby() : spec.restore(),
+            spec.backup(),
+            RestoredUsers.defaultFlag(view),
+            BootstrapSpecFingerprints.fingerprint(spec)));
   }
 
   /// The ID of the restore that makes a new cluster of copied volumes. Its first letters identify

@@ -81,28 +81,21 @@ final class ProtectionEvents {
         .ifPresent(why -> events.keepWarning(subject, Reason.TRANSPORT_NOT_CHOSEN, why));
   }
 
-  /// Reports the notices that the new status is the first to have.
+  /// Reports that authentication is still off, if the new status is the first to say so.
   void afterStatusWrite(StoreClusterStatus status) {
-    reportNotice(status, "AuthReady", RequiredAuth.STILL_OFF, Reason.AUTH_STILL_OFF);
-    reportNotice(
-        status, "BackupReady", BackupReadyCheck.EARLIER_BACKUPS, Reason.EARLIER_BACKUPS_FOUND);
-  }
-
-  private void reportNotice(StoreClusterStatus status, String type, String notice, Reason reason) {
-    if (messageWith(view.status(), type, notice).isEmpty()) {
-      messageWith(status, type, notice)
-          .ifPresent(message ->
-              events.emitWarning(
-                  subject, reason, message.substring(message.indexOf(notice)), type, 1));
+    if (authNotice(view.status()).isEmpty()) {
+      authNotice(status)
+          .ifPresent(notice ->
+              events.emitWarning(subject, Reason.AUTH_STILL_OFF, notice, "AuthReady", 1));
     }
   }
 
-  private static Optional<String> messageWith(
-      StoreClusterStatus status, String type, String notice) {
+  private static Optional<String> authNotice(StoreClusterStatus status) {
     return Optional.ofNullable(status.conditions()).orElse(List.of()).stream()
-        .filter(condition -> condition.type().equals(type))
+        .filter(condition -> condition.type().equals("AuthReady"))
         .map(Condition::message)
-        .filter(message -> message.contains(notice))
+        .filter(message -> message.contains(RequiredAuth.STILL_OFF))
+        .map(message -> message.substring(message.indexOf(RequiredAuth.STILL_OFF)))
         .findFirst();
   }
 

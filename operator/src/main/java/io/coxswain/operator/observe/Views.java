@@ -231,7 +231,10 @@ final class Views {
         // The user may have copied the ID from any tool, so normalize it to the format of MemberId.
         mapValue(annotations, ClusterNames.ACCEPT_CLUSTER_ID_ANNOTATION)
             .map(id -> id.strip().toLowerCase(Locale.ROOT).replaceFirst("^(0x)?0*(?=.)", "")),
-        mapValue(annotations, ClusterNames.RESTART_ANNOTATION));
+        mapValue(annotations, ClusterNames.RESTART_ANNOTATION),
+        mapValue(annotations, ClusterNames.START_ANYWAY_ANNOTATION)
+            .filter(uid -> uid.equals(cluster.getMetadata().getUid()))
+            .isPresent());
   }
 
   static Optional<String> controllerUid(HasMetadata object) {

@@ -46,6 +46,7 @@ final class BootstrapCluster implements Rule {
                       view, initialMembers, WantedVersion.initial(view, situation.settings())))
               .or(() -> awaitCertificates(view))
               .or(() -> BootstrapGate.check(view))
+              .or(() -> checkFirstSite(view))
               .orElseGet(() ->
                   new Decision.Act(
                       new Step.CreateStatefulSet(replicas),
@@ -78,6 +79,19 @@ final class BootstrapCluster implements Rule {
                         "waiting for the certificate Secrets to be created: "
                             + String.join(", ", missing),
                         CERTIFICATES_RECHECK)));
+  }
+
+  /// The manifest of a first site looks the same when its Kubernetes cluster is rebuilt, while the
+  /// other sites still run.
+  private static Optional<Decision> checkFirstSite(ClusterView view) {
+    boolean first = view.site().isPresent() && !view.spec().joinsSites();
+    return first && view.isUnstarted() && !view.annotations().startsAnyway()
+        ? Optional.of(
+            new Decision.Blocked(
+                Reason.FIRST_SITE_NOT_CONFIRMED,
+                "spec.site has no join, so this site would start a new store. If other sites of the store exist, delete this StoreCluster and add the site again (docs/sites.md). If this is the first site, run: "
+                    + view.names().startAnywayCommand(view.uid())))
+        : Optional.empty();
   }
 
   /// Restores the replica count if the StatefulSet was scaled down during bootstrap.

@@ -54,6 +54,7 @@ public class Planner {
           new RequireTransportChoice(),
           new UpdateWhileHibernated(),
           new Hibernate(),
+          new AwaitBackupSearch(),
           new RestoreFirstMember(),
           new EnableAuthFirst(),
           new BootstrapCluster(),

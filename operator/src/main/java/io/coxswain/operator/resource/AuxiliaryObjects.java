@@ -1,5 +1,6 @@
 package io.coxswain.operator.resource;
 
+import io.coxswain.operator.backup.BackupSearch;
 import io.coxswain.crd.v1alpha1.BackupSpec;
 import io.coxswain.crd.v1alpha1.BackupStorageSpec;
 import io.coxswain.crd.v1alpha1.ImportSpec;
@@ -44,7 +45,7 @@ public final class AuxiliaryObjects {
         .ifPresent(spec ->
             wanted.addAll(
                 List.of(
-                    agentDeployment(view, spec),
+                    BackupSearch.isNeeded(view) ? searchDeployment(view, spec) : agentDeployment(view, spec),
                     Services.forAuxiliaryPod(view, AuxiliaryPod.BACKUP))));
     ImportSpec spec = view.spec().importFrom();
     if (spec != null && Imports.isImporting(view)) {
@@ -93,6 +94,14 @@ public final class AuxiliaryObjects {
     return view.helpers().pods().stream().anyMatch(pod -> pod.kind() == AuxiliaryPod.RESTORE);
   }
 
+  private static Deployment searchDeployment(ClusterView view, BackupSpec spec) {
+    AuxiliaryPodBuilder search =
+        new AuxiliaryPodBuilder(view, AuxiliaryPod.BACKUP, "backup", "search");
+    search.addStorage(spec.storage());
+    search.flags.add("cluster-name", view.names().nameInBackups());
+    return search.deployment(!view.spec().hibernates(), BackupSearch.podRevision(view));
+  }
+
   private static Deployment agentDeployment(ClusterView view, BackupSpec spec) {
     AuxiliaryPodBuilder agent = new AuxiliaryPodBuilder(view, AuxiliaryPod.BACKUP, "backup", "run");
     agent.addStorage(spec.storage());
@@ -101,7 +110,7 @@ public final class AuxiliaryObjects {
     agent
         .flags
         .add("cluster-id", view.status().clusterId())
-        .add("cluster-name", view.names().namespace() + "/" + view.names().name())
+        .add("cluster-name", view.names().nameInBackups())
         .add("schedule", spec.schedule())
         .add("snapshots-only", !spec.shipsLog())
         .add("paused", spec.rests());

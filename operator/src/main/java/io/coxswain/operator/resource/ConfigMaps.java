@@ -81,7 +81,7 @@ public final class ConfigMaps {
       // A member that should start from restored or imported data must never bootstrap an empty
       // cluster.
       boolean withData =
-          view.spec().bringsData() || Restores.restoreAwaitingActivation(view).isPresent();
+          Restores.bootstrapsWithData(view) || Restores.restoreAwaitingActivation(view).isPresent();
       return Optional.of(membersConfigMap(view, genesis, withData ? "existing" : "new"));
     }
     if (view.membership().isPresent()) {

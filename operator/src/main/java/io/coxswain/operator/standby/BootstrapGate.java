@@ -55,17 +55,29 @@ public final class BootstrapGate {
         view.sources().secrets().containsKey(spec.credentialsSecretName())
             ? REPLICATOR_START_MAX
             : SECRET_WAIT_MAX;
-    // Bootstrap without a response only after the condition has recorded CheckingRemote. Otherwise
-    // the status would never report that the cluster started unchecked.
+    // Give up on a response only after the condition has recorded CheckingRemote. Otherwise the
+    // status would never report that the cluster started unchecked.
     boolean unanswered =
-        earlier.hasReason(Reason.CHECKING_REMOTE)
-            && (verdict == BootstrapVerdict.REMOTE_SILENT || earlier.hasLasted(waitMax));
-    return unanswered || earlier.hasReason(Reason.BOOTSTRAP_UNCHECKED)
+        earlier.hasReason(Reason.REMOTE_NOT_CHECKED)
+            || earlier.hasReason(Reason.BOOTSTRAP_UNCHECKED)
+            || (earlier.hasReason(Reason.CHECKING_REMOTE)
+                && (verdict == BootstrapVerdict.REMOTE_SILENT || earlier.hasLasted(waitMax)));
+    if (!unanswered) {
+      return Optional.of(
+          new Decision.Wait(
+              Reason.CHECKING_REMOTE,
+              "checking whether the other cluster of the pair holds data",
+              RECHECK));
+    }
+    return view.annotations().startsAnyway()
         ? Optional.empty()
         : Optional.of(
-            new Decision.Wait(
-                Reason.CHECKING_REMOTE,
-                "checking whether the other cluster of the pair holds data",
-                RECHECK));
+            new Decision.Blocked(
+                Reason.REMOTE_NOT_CHECKED,
+                "this cluster could become a second primary, because the cluster at %s has not responded. Check that Secret %s has its credentials (docs/standby.md#a-rebuilt-site). If that cluster is not created yet or is permanently lost, run: %s"
+                    .formatted(
+                        String.join(", ", spec.remoteEndpoints()),
+                        spec.credentialsSecretName(),
+                        view.names().startAnywayCommand(view.uid()))));
   }
 }

@@ -21,11 +21,6 @@ public final class BackupReadyCheck implements ConditionCheck {
 
   private static final Duration AGENT_START_MAX = Duration.ofMinutes(2);
 
-  /// Starts the notice of an earlier cluster's backups.
-  public static final String EARLIER_BACKUPS =
-      "this cluster started empty, but the storage holds backups of an earlier cluster with its"
-          + " name";
-
   BackupReadyCheck() {}
 
   @Override
@@ -35,23 +30,7 @@ public final class BackupReadyCheck implements ConditionCheck {
 
   @Override
   public Finding check(StatusInput input) {
-    Finding found = of(input.view());
-    return new Finding(
-        found.status(), found.reason(), found.message() + describeEarlierBackups(input.view()));
-  }
-
-  private static String describeEarlierBackups(ClusterView view) {
-    boolean startedEmpty =
-        view.status().restore() == null
-            && view.status().knownRecoveries().isEmpty()
-            && view.volumes().values().stream()
-                .allMatch(volume -> volume.previousOwnerUids().isEmpty());
-    return Backups.agentReport(view)
-        .filter(report -> startedEmpty && report.getEarlierClusterIdsCount() > 0)
-        .map(report ->
-            "; %s. To return to that data, create a StoreTask with restore.from.clusterId: %s"
-                .formatted(EARLIER_BACKUPS, report.getEarlierClusterIds(0)))
-        .orElse("");
+    return of(input.view());
   }
 
   /// Why no snapshot can be taken; the empty string if no problem is known.

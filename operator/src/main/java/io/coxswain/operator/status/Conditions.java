@@ -33,6 +33,7 @@ final class Conditions {
           Reason.HIBERNATING,
           Reason.RESTORING,
           Reason.IMPORTING,
+          Reason.SEARCHING_BACKUPS,
           Reason.CHECKING_REMOTE,
           Reason.JOINING_SITES,
           Reason.SITE_SPEC_DIFFERS,

@@ -145,10 +145,9 @@ final class Summary {
   private Verdict verdict() {
     if (Restores.runningRestore(view).isPresent()
         || decision.conditionReason() == Reason.COPIED_VOLUME
+        || decision.conditionReason() == Reason.SEARCHING_BACKUPS
         || (view.statefulSet().isEmpty() && NO_CERTIFICATE.contains(decision.conditionReason()))) {
-      // Report the restore, the copy or the missing certificate, because it is the cause of any
-      // missing
-      // volumes and members.
+      // Each of these is the cause of any missing volumes and members.
       return notReadyVerdict(decisionFinding());
     }
     return checkOutage()

@@ -84,6 +84,10 @@ public record ClusterNames(String namespace, String name) {
   /// On a StoreCluster: changing the value triggers a rolling restart.
   public static final String RESTART_ANNOTATION = "coxswain.dev/restart";
 
+  /// On a StoreCluster: its own UID, with which it bootstraps although an earlier cluster may exist.
+  /// A manifest cannot contain the UID, so applying it again does not repeat that decision.
+  public static final String START_ANYWAY_ANNOTATION = "coxswain.dev/start-anyway";
+
   /// On a StoreCluster: a new cluster ID that the operator should accept from the members.
   public static final String ACCEPT_CLUSTER_ID_ANNOTATION = "coxswain.dev/accept-cluster-id";
 
@@ -337,5 +341,16 @@ public record ClusterNames(String namespace, String name) {
   public String acceptClusterIdCommand(String clusterId) {
     return "kubectl -n %s annotate stc %s --overwrite %s=%s"
         .formatted(namespace, name, ACCEPT_CLUSTER_ID_ANNOTATION, clusterId);
+  }
+
+  /// The command that sets [#START_ANYWAY_ANNOTATION].
+  public String startAnywayCommand(String uid) {
+    return "kubectl -n %s annotate stc %s --overwrite %s=%s"
+        .formatted(namespace, name, START_ANYWAY_ANNOTATION, uid);
+  }
+
+  /// The cluster's name in the manifests of its backups.
+  public String nameInBackups() {
+    return namespace + "/" + name;
   }
 }

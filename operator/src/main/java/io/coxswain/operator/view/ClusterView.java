@@ -295,6 +295,15 @@ public record ClusterView(
         .filter(id -> !annotations.acceptedClusterId().equals(Optional.of(id)));
   }
 
+  /// Whether no member is known to have run, and no adopted volume is known to hold a member.
+  public boolean isUnstarted() {
+    return statefulSet.isEmpty()
+        && pods.isEmpty()
+        && status.clusterId() == null
+        && !hasFormed()
+        && volumes.values().stream().noneMatch(VolumeView::wasProvidedByUser);
+  }
+
   /// Whether the status records that all initial members have joined.
   public boolean bootstrapped() {
     return Boolean.TRUE.equals(status.bootstrapped());

@@ -56,6 +56,9 @@ public record VolumeView(
     boolean prefilled,
     Optional<String> settings)
     implements VolumeViewBuilder.With {
+  /// The previous owner of a PVC that no StoreCluster created.
+  private static final String NO_OWNER = "unknown";
+
   public VolumeView {
     previousOwnerUids = List.copyOf(previousOwnerUids);
     succeededTasks = List.copyOf(succeededTasks);
@@ -87,6 +90,11 @@ public record VolumeView(
     return ownerUid.equals(Optional.of(clusterUid)) || previousOwnerUids.contains(clusterUid);
   }
 
+  /// Whether the PVC was adopted, and no StoreCluster had created it.
+  public boolean wasProvidedByUser() {
+    return previousOwnerUids.contains(NO_OWNER);
+  }
+
   /// The origin to record when another StoreCluster adopts this PVC; empty for a PVC without data.
   public Optional<VolumeOrigin> originAfterAdoption() {
     return Optional.of(VolumeOrigin.UNKNOWN).filter(_ -> mayHoldData());
@@ -96,7 +104,7 @@ public record VolumeView(
   /// recorded for a PVC without data.
   public List<String> ownersAfterAdoption() {
     return mayHoldData()
-        ? Stream.concat(previousOwnerUids.stream(), Stream.of(ownerUid.orElse("unknown"))).toList()
+        ? Stream.concat(previousOwnerUids.stream(), Stream.of(ownerUid.orElse(NO_OWNER))).toList()
         : List.of();
   }
 }

@@ -55,6 +55,10 @@ public final class ModelHelpers {
   public @Nullable RestoreSpec restore;
   public @Nullable ImportSpec importFrom;
   public @Nullable StandbySpec standby;
+
+  /// Whether the user has confirmed the bootstrap with the StoreCluster's UID.
+  public boolean startsAnyway = true;
+
   public StandbyStatus.Role role = StandbyStatus.Role.PRIMARY;
   public final List<BackupView> backups = new ArrayList<>();
 
@@ -228,7 +232,7 @@ public final class ModelHelpers {
   }
 
   boolean isBornRestored() {
-    if (cluster.spec().bringsData()) {
+    if (cluster.spec().bringsData() && !(taken.isEmpty() && restore != null && restore.mayStartEmpty())) {
       assertThat(taken).as("restores that the first member has").isNotEmpty();
       assertThat(cluster.membersConfig).containsEntry("initial-cluster-state", "existing");
     }

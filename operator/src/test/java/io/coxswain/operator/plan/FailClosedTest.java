@@ -234,22 +234,4 @@ class FailClosedTest {
         .startsWith("Warning")
         .contains("config-ca");
   }
-
-  @Test
-  void anEmptyClusterNamesTheBackupsOfItsPredecessor() {
-    cluster.helpers.backup =
-        BackupSpecBuilder.builder()
-            .storage(BackupStorageSpecBuilder.builder().claimName("backups").build())
-            .build();
-    assertThat(world.settle()).isTrue();
-    cluster.helpers.agentRevision = Backups.configFingerprint(ModelViews.of(cluster));
-    cluster.helpers.agent = AgentReport.newBuilder().addEarlierClusterIds("a1").build();
-
-    world.run(60);
-
-    assertThat(events("EarlierBackupsFound"))
-        .singleElement()
-        .asString()
-        .contains("restore.from.clusterId: a1");
-  }
 }

@@ -49,13 +49,34 @@ class BootstrapGateTest {
 
   @ParameterizedTest
   @CsvSource({"NOT_ASKED, other", "REMOTE_SILENT, east"})
-  void aStartWithoutAResponseIsPromptAndReported(BootstrapVerdict verdict, String secret) {
+  void aStartWithoutAResponseNeedsTheUserAndIsReported(BootstrapVerdict verdict, String secret) {
+    cluster.helpers.startsAnyway = false;
     cluster.sources = new CertificateSources(Map.of(secret, new SecretView(Map.of())), Map.of());
     pair.observe(ReplicatorReport.newBuilder().setBootstrap(verdict));
+    pair.run();
+    assertThat(pair.condition("Stalled"))
+        .startsWith("True RemoteNotChecked")
+        .endsWith("coxswain.dev/start-anyway=" + cluster.uid);
+    pair.after(Duration.ofHours(1));
+    assertThat(cluster.pods).isEmpty();
+
+    cluster.helpers.startsAnyway = true;
     pair.run();
     assertThat(pair.condition("Ready")).startsWith("True BootstrapUnchecked");
     pair.observe(PairScenario.report(PairState.TWO_PRIMARIES));
     assertThat(pair.condition("ReplicationHealthy")).startsWith("False TwoPrimaries");
+  }
+
+  @Test
+  void aLateResponseOfAnEmptyClusterIsEnough() {
+    cluster.helpers.startsAnyway = false;
+    pair.observe(ReplicatorReport.newBuilder().setBootstrap(BootstrapVerdict.REMOTE_SILENT));
+    pair.run();
+    assertThat(cluster.pods).isEmpty();
+
+    pair.observe(ReplicatorReport.newBuilder().setBootstrap(BootstrapVerdict.REMOTE_EMPTY));
+    pair.run();
+    assertThat(cluster.pods).isNotEmpty();
   }
 
   @Test

@@ -13,7 +13,7 @@ public final class PairRules implements LongConsumer {
             new BootstrapGateTest()::remoteDataStopsANewPrimaryUntilItLeavesThePair,
             () ->
                 new BootstrapGateTest()
-                    .aStartWithoutAResponseIsPromptAndReported(
+                    .aStartWithoutAResponseNeedsTheUserAndIsReported(
                         BootstrapVerdict.REMOTE_SILENT, "east"),
             () ->
                 new PromotionTest().aDifferenceIsReportedAndNeedsConsent("users: []", "lacks shop"),

@@ -1,83 +1,44 @@
 package io.coxswain.tools.agent;
 
+import io.coxswain.api.backup.SearchResult;
 import io.coxswain.api.backup.Manifest;
 import io.coxswain.tools.archive.Archive;
 import io.coxswain.tools.archive.Archives;
 import java.io.IOException;
-import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/// Looks for backups of an earlier cluster with the same name, which show that a new cluster may
-/// have been meant to start from them. Thread-safe.
+/// Looks for the backups of a cluster name, which a new cluster with that name must not ignore.
 public final class EarlierBackups {
+  private EarlierBackups() {}
 
-  private static final Logger LOG = LoggerFactory.getLogger(EarlierBackups.class);
-  private static final Duration RETRY = Duration.ofSeconds(30);
-
-  private final Archives archives;
-  private final String clusterId;
-  private final String clusterName;
-  private volatile List<String> found = List.of();
-
-  public EarlierBackups(Archives archives, String clusterId, String clusterName) {
-    this.archives = archives;
-    this.clusterId = clusterId;
-    this.clusterName = clusterName;
-  }
-
-  /// The values of `--cluster-id` that select those backups, the most recent first.
-  public List<String> clusterIds() {
-    return found;
-  }
-
-  /// Searches once, in the background. The agent itself reports a storage that fails.
-  public void start() {
-    var _ =
-        Thread.startVirtualThread(() -> {
-          while (!trySearch()) {
-            LockSupport.parkNanos(RETRY.toNanos());
-          }
-        });
-  }
-
-  /// Returns whether the search is complete.
-  boolean trySearch() {
-    try {
-      found = clusterName.isEmpty() || !isNewCluster() ? List.of() : search();
-      return true;
-    } catch (IOException failure) {
-      LOG.debug("cannot look for the backups of earlier clusters", failure);
-      return false;
-    }
-  }
-
-  /// Limits the search to new clusters, because it fetches every manifest in the storage.
-  private boolean isNewCluster() throws IOException {
-    int snapshots = 0;
-    for (Archive own : archives.listForCluster(clusterId)) {
-      snapshots += own.backups().size();
-    }
-    return snapshots <= 1;
-  }
-
-  private List<String> search() throws IOException {
+  /// @throws IOException also if an archive has only unreadable manifests, because it may belong to
+  ///     that name
+  public static SearchResult search(Archives archives, String clusterName, Instant now)
+      throws IOException {
     List<Archive> all = archives.listWithBackups();
-    // A backup's ID is its start time.
-    TreeMap<String, String> byNewestBackup = new TreeMap<>();
+    List<SearchResult.History> found = new ArrayList<>();
     for (Archive archive : all) {
-      if (!archive.clusterId().equals(clusterId)) {
-        archive.backups().stream()
-            .filter(backup -> backup.getClusterName().equals(clusterName))
-            .map(Manifest::getId)
-            .max(Comparator.naturalOrder())
-            .ifPresent(id -> byNewestBackup.put(id, Archives.nameOf(archive, all)));
+      List<Manifest> backups = archive.backups();
+      if (backups.isEmpty()) {
+        throw new IOException(
+            "%s has no readable manifest, so its cluster is unknown; see coxswain-store backup list"
+                .formatted(archive.location()));
+      }
+      if (archive.belongsTo(clusterName)) {
+        found.add(
+            SearchResult.History.newBuilder()
+                .setClusterId(Archives.nameOf(archive, all))
+                .setNewestBackup(
+                    backups.stream().map(Manifest::getId).max(Comparator.naturalOrder()).orElseThrow())
+                .setLivingWriter(WriterClaim.hasLivingWriter(archive, now))
+                .build());
       }
     }
-    return List.copyOf(byNewestBackup.descendingMap().values());
+    // A backup's ID is its start time.
+    found.sort(Comparator.comparing(SearchResult.History::getNewestBackup).reversed());
+    return SearchResult.newBuilder().addAllHistories(found).build();
   }
 }

@@ -193,9 +193,16 @@ final class WriterClaim {
 
   private boolean isSilent(WriterRecord other) {
     Instant limit = parts.clock().instant().minus(SILENCE);
-    return other.getReleased()
-        || !changedAt.isAfter(limit)
-        || !Times.toInstant(other.getRenewedAt()).isAfter(limit);
+    return !changedAt.isAfter(limit) || !isRenewedAfter(other, limit);
+  }
+
+  /// Whether any agent has recently renewed the archive's record.
+  static boolean hasLivingWriter(Archive archive, Instant now) throws IOException {
+    return archive.writerFile().read().filter(found -> isRenewedAfter(found, now.minus(SILENCE))).isPresent();
+  }
+
+  private static boolean isRenewedAfter(WriterRecord writer, Instant limit) {
+    return !writer.getReleased() && Times.toInstant(writer.getRenewedAt()).isAfter(limit);
   }
 
   private static boolean sharesAddress(Identity own, WriterRecord other) {

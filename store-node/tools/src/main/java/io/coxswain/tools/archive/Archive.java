@@ -88,6 +88,11 @@ public final class Archive {
         .toList();
   }
 
+  /// Whether a backup was taken under this value of `--cluster-name`.
+  public boolean belongsTo(String clusterName) throws IOException {
+    return backups().stream().anyMatch(backup -> backup.getClusterName().equals(clusterName));
+  }
+
   /// The manifests that [#backups()] has rejected, the newest first.
   List<Manifests.Rejected> rejectedManifests() {
     return manifests.listRejected();

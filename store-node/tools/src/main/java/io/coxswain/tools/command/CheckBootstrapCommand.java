@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
     name = "check-bootstrap",
     description =
         "Check whether a new, empty primary may start in this site. Exits with 3 if the remote"
-            + " cluster holds data, and with 0 if it is empty or does not respond.")
+            + " cluster holds data, and with 0 if it is empty, and with 1 if it does not respond.")
 final class CheckBootstrapCommand implements Callable<Integer> {
   private static final int MUST_WAIT = 3;
 
@@ -35,11 +35,9 @@ final class CheckBootstrapCommand implements Callable<Integer> {
       }
       System.out.println("The remote cluster is empty.");
     } catch (IOException silent) {
-      System.out.println(
-          SafeText.document(
-              "WARNING: a new cluster could become a second primary, because there is no response"
-                  + " from "
-                  + Failures.describe(silent)));
+      return Commands.fail(
+          "a new cluster could become a second primary, because there is no response from "
+              + Failures.describe(silent));
     }
     return 0;
   }

@@ -47,6 +47,7 @@ public final class Commands {
             .addSubcommand(new RestoreBackupCommand())
             .addSubcommand(new HistoryCommand())
             .addSubcommand(new RestorePrefixCommand())
+            .addSubcommand(new SearchCommand())
             .addSubcommand(new IdleCommand());
     CommandSpec standbySpec = CommandSpec.create();
     standbySpec

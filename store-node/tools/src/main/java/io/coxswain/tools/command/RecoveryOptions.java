@@ -1,5 +1,6 @@
 package io.coxswain.tools.command;
 
+import java.util.ArrayList;
 import io.coxswain.api.backup.Manifest;
 import io.coxswain.server.node.ToolSupport;
 import io.coxswain.tools.archive.Archive;
@@ -41,6 +42,11 @@ final class RecoveryOptions implements SnapshotSource {
               + " clusters. If the ID has several histories, append the number that backup list"
               + " shows, such as .2.")
   @Nullable String clusterId;
+
+  @Option(
+      names = "--cluster-name",
+      description = "Consider only the backups that were taken with this --cluster-name.")
+  @Nullable String clusterName;
 
   @Option(
       names = "--backup",
@@ -89,7 +95,7 @@ final class RecoveryOptions implements SnapshotSource {
       return new Fetched("the file " + file, 0);
     }
     List<Archive> all = new Archives(store, storage.codec(), scratch).listWithBackups();
-    Archive archive = new ArchiveSelector(clusterId, backup).choose(all, store);
+    Archive archive = new ArchiveSelector(clusterId, backup).choose(withClusterName(all), store);
     PointInTimeRestore.Result result =
         new PointInTimeRestore(archive, wanted, progress::report)
             .run(ToolSupport::loadSnapshot, scratch, target);
@@ -112,6 +118,16 @@ final class RecoveryOptions implements SnapshotSource {
             ? description + ". " + backupsEndEarlyWarning(String.valueOf(time))
             : description,
         highest - result.revision());
+  }
+
+  private List<Archive> withClusterName(List<Archive> all) throws IOException {
+    List<Archive> matching = new ArrayList<>();
+    for (Archive archive : all) {
+      if (clusterName == null || archive.belongsTo(clusterName)) {
+        matching.add(archive);
+      }
+    }
+    return matching;
   }
 
   /// Returns the warning for backups that end before `time`. This is not an error, because the

@@ -120,14 +120,12 @@ final class RunCommand implements Callable<Integer> {
     // Without this timeout, half-sent requests could use up all connections. It is not set for all
     // commands, because the importer receives large snapshots over HTTP.
     System.setProperty("sun.net.httpserver.maxReqTime", "10");
-    EarlierBackups earlier = new EarlierBackups(archives, id, name);
     try (StatusServer server =
         new StatusServer(
             listen.withPort(port),
             () ->
                 agent.report().toBuilder()
-                    .setKeyId(archives.codec().keyId())
-                    .addAllEarlierClusterIds(earlier.clusterIds()))) {
+                    .setKeyId(archives.codec().keyId()))) {
       server.servePublic("/metrics", new AgentMetrics(agent, policy)::scrape);
       cluster.requestToken().ifPresent(token -> server.acceptRequests(token, agent::requestBackup));
       if (store instanceof DirectoryStore directory) {
@@ -138,7 +136,6 @@ final class RunCommand implements Callable<Integer> {
       }
       Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(agent, scratch)));
       agent.start(Commands::haltOnCrash);
-      earlier.start();
       while (storage.codec().keyId().equals(archives.codec().keyId())) {
         Thread.sleep(KEY_CHECK_INTERVAL);
       }

@@ -1,5 +1,6 @@
 package io.coxswain.tools.command;
 
+import io.coxswain.harness.FreePorts;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -251,6 +252,9 @@ class StandbyIT {
             "--remote-endpoints=" + east.clientUrl(),
             "--remote-credentials=" + directory);
     assertThat(new CommandRunner(directory).run(check).exitCode()).isEqualTo(3);
+    List<String> silent =
+        List.of("standby", "check-bootstrap", "--remote-endpoints=" + FreePorts.url());
+    assertThat(new CommandRunner(directory).run(silent).exitCode()).isEqualTo(1);
   }
 
   private static void watchWithRequiredLeader(MemberProcess member) throws Exception {
