@@ -53,10 +53,11 @@ spec:
               clusterId:
                 description: "The status.clusterId of the cluster that the task is\
                   \ meant for, in quotes. The operator rejects the task if the cluster\
-                  \ has another ID. Set it in every task that can discard data. Default:\
-                  \ any cluster with this name."
-                maxLength: 16
-                pattern: "^[0-9a-f]{1,16}$"
+                  \ has another ID. While the cluster has none, give the StoreCluster's\
+                  \ UID. Required for restore, recoverQuorum, giveUpSite and a forced\
+                  \ promote. Default: any cluster with this name."
+                maxLength: 36
+                pattern: "^([0-9a-f]{1,16}|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})$"
                 type: "string"
               deadlineSeconds:
                 description: "Time limit in seconds, counted from the task's creation.\
@@ -415,6 +416,13 @@ spec:
                         \ be combined with backup, storage, clusterId or file"
                       rule: "!has(self.failedEntry) || !(has(self.backup) || has(self.storage)\
                         \ || has(self.clusterId) || has(self.file))"
+                  ifAvailable:
+                    description: "Starts a new cluster empty if spec.backup's storage\
+                      \ has no backup of this namespace and name, and restores the\
+                      \ latest one otherwise. The cluster waits if the storage cannot\
+                      \ be read, has several such histories, or is still being written\
+                      \ to. A StoreTask always restores. Default: false."
+                    type: "boolean"
                   usersFromBackup:
                     description: "Whether to restore the backup's users, passwords,\
                       \ roles and authentication setting, including access that was\
@@ -423,6 +431,11 @@ spec:
                       \ all roles if no cluster runs."
                     type: "boolean"
                 type: "object"
+                x-kubernetes-validations:
+                - message: "ifAvailable restores the latest backup in the storage\
+                    \ of spec.backup; remove it, or remove from and at"
+                  rule: "!has(self.ifAvailable) || !self.ifAvailable || !(has(self.from)\
+                    \ || has(self.at))"
               revoke:
                 description: "Revokes the client certificates and generated passwords\
                   \ of a leaked Secret, and replaces them. Its clients are disconnected\

@@ -1107,6 +1107,13 @@ spec:
                         \ be combined with backup, storage, clusterId or file"
                       rule: "!has(self.failedEntry) || !(has(self.backup) || has(self.storage)\
                         \ || has(self.clusterId) || has(self.file))"
+                  ifAvailable:
+                    description: "Starts a new cluster empty if spec.backup's storage\
+                      \ has no backup of this namespace and name, and restores the\
+                      \ latest one otherwise. The cluster waits if the storage cannot\
+                      \ be read, has several such histories, or is still being written\
+                      \ to. A StoreTask always restores. Default: false."
+                    type: "boolean"
                   usersFromBackup:
                     description: "Whether to restore the backup's users, passwords,\
                       \ roles and authentication setting, including access that was\
@@ -1115,6 +1122,11 @@ spec:
                       \ all roles if no cluster runs."
                     type: "boolean"
                 type: "object"
+                x-kubernetes-validations:
+                - message: "ifAvailable restores the latest backup in the storage\
+                    \ of spec.backup; remove it, or remove from and at"
+                  rule: "!has(self.ifAvailable) || !self.ifAvailable || !(has(self.from)\
+                    \ || has(self.at))"
               site:
                 description: "Makes this StoreCluster one site of a cluster that spans\
                   \ several Kubernetes clusters. Requires tls, and cannot be removed.\
@@ -2319,10 +2331,18 @@ spec:
                         \ them first."
                       type: "object"
                     startedAt:
-                      description: "When the StoreTask that requested the recovery\
-                        \ started."
+                      description: "When the recovery, or the StoreTask that requested\
+                        \ it, started."
                       maxLength: 32
                       type: "string"
+                    supersededVolumes:
+                      description: "Set if the recovery follows a restore of the volumes:\
+                        \ the UIDs of the PVCs that hold nothing which the survivor\
+                        \ lacks. The operator deletes each when a new member needs\
+                        \ its name."
+                      items:
+                        type: "string"
+                      type: "array"
                     survivor:
                       description: "Name of the pod whose data the cluster is recovered\
                         \ from."

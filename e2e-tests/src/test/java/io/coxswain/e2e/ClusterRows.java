@@ -126,7 +126,10 @@ final class ClusterRows {
             Messages.BACKUP_AGE),
         accepted("one history of a cluster ID", sized + "restore: {from: {clusterId: 'f2cb.2'}}"),
         accepted("a backup if there is one", sized + "restore: {ifAvailable: true}"),
-        refused("perhaps this backup", sized + "restore: {ifAvailable: true, from: {backup: a}}", Messages.RESTORE_IF_AVAILABLE),
+        refused(
+            "perhaps this backup",
+            sized + "restore: {ifAvailable: true, from: {backup: a}}",
+            Messages.RESTORE_IF_AVAILABLE),
         refused("twice", sized + "restore: {from: {backup: a, file: b}}", Messages.RESTORE_FROM),
         refused(
             "a failed entry and a backup",

@@ -64,7 +64,8 @@ record Site(KubernetesClient kubernetes, String name, String cluster) {
             kubernetes,
             name,
             "task-" + UUID.randomUUID(),
-            "cluster: %s, clusterId: '%s', %s".formatted(cluster, store().status().orElseThrow().clusterId(), operation));
+            "cluster: %s, clusterId: '%s', %s"
+                .formatted(cluster, store().status().orElseThrow().clusterId(), operation));
     StoreTaskStatus status = Tasks.carryOut(task);
     Reporter.say(
         "%s in %s: %s: %s",

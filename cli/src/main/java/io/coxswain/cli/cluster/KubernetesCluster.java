@@ -86,7 +86,8 @@ public final class KubernetesCluster implements Cluster {
     StoreCluster resource =
         Optional.ofNullable(resourceClient(StoreCluster.class).withName(names.name()).get())
             .orElseThrow(() -> namespace.notFoundError("no StoreCluster " + names.name()));
-    firstSeenClusterId.compareAndSet(null, status(resource).idForTasks(resource.getMetadata().getUid()));
+    firstSeenClusterId.compareAndSet(
+        null, status(resource).idForTasks(resource.getMetadata().getUid()));
     return resource;
   }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -19,10 +20,15 @@ public record RecoveryStatus(
         @Size(max = 16) String lostClusterId,
     @JsonPropertyDescription("Name of the pod whose data the cluster is recovered from.")
         @Size(max = 64) String survivor,
-    @JsonPropertyDescription("When the StoreTask that requested the recovery started.")
+    @JsonPropertyDescription("When the recovery, or the StoreTask that requested it, started.")
         @Size(max = 32) String startedAt,
     @JsonPropertyDescription(
             "Names and UIDs of the other pods that may still run with the lost cluster's data. The"
                 + " operator recreates them first.")
-        @Nullable Map<String, String> others)
+        @Nullable Map<String, String> others,
+    @JsonPropertyDescription(
+            "Set if the recovery follows a restore of the volumes: the UIDs of the PVCs that hold"
+                + " nothing which the survivor lacks. The operator deletes each when a new member"
+                + " needs its name.")
+        @Nullable List<String> supersededVolumes)
     implements RecoveryStatusBuilder.With {}

@@ -32,7 +32,9 @@ public final class BackupSearch {
   /// Whether the result decides between a restore and an empty start.
   public static boolean choosesSource(ClusterView view) {
     return view.spec().backup() != null
-        && Optional.ofNullable(view.spec().restore()).filter(RestoreSpec::mayStartEmpty).isPresent();
+        && Optional.ofNullable(view.spec().restore())
+            .filter(RestoreSpec::mayStartEmpty)
+            .isPresent();
   }
 
   /// Whether `restore.ifAvailable` has led to a bootstrap without a restore.

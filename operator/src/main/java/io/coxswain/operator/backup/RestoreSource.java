@@ -51,7 +51,8 @@ public sealed interface RestoreSource {
       return false;
     }
     boolean chooses =
-        flags.stream().anyMatch(flag -> flag.startsWith("--cluster-id=") || flag.startsWith("--file="));
+        flags.stream()
+            .anyMatch(flag -> flag.startsWith("--cluster-id=") || flag.startsWith("--file="));
     return chooses
         ? flags.contains("--cluster-id=" + clusterId)
         : Optional.ofNullable(view.spec().backup())

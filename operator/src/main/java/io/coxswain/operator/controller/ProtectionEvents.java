@@ -9,7 +9,6 @@ import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.EventWriter;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.resource.DesiredObjects;
-import io.coxswain.operator.status.BackupReadyCheck;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.SecretView;
 import io.coxswain.operator.view.Transport;
@@ -85,8 +84,8 @@ final class ProtectionEvents {
   void afterStatusWrite(StoreClusterStatus status) {
     if (authNotice(view.status()).isEmpty()) {
       authNotice(status)
-          .ifPresent(notice ->
-              events.emitWarning(subject, Reason.AUTH_STILL_OFF, notice, "AuthReady", 1));
+          .ifPresent(
+              notice -> events.emitWarning(subject, Reason.AUTH_STILL_OFF, notice, "AuthReady", 1));
     }
   }
 

@@ -58,6 +58,7 @@ final class VolumeViews {
             && Views.mapValue(metadata.getLabels(), ClusterNames.CLUSTER_LABEL).isEmpty(),
         annotation(claim, ClusterNames.MEMBER_ID_ANNOTATION),
         annotation(claim, ClusterNames.CLUSTER_ID_ANNOTATION),
+        annotation(claim, ClusterNames.VOLUME_UID_ANNOTATION),
         Transport.fromAnnotations(metadata.getAnnotations()),
         annotation(claim, ClusterNames.VOLUMES_ANNOTATION),
         Optional.ofNullable(claim.getSpec().getStorageClassName()),

@@ -2,6 +2,7 @@ package io.coxswain.operator.operation;
 
 import io.coxswain.crd.v1alpha1.RecoveryStatus;
 import io.coxswain.crd.v1alpha1.RestoreStatus;
+import io.coxswain.operator.assess.volume.Origins;
 import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Step;
@@ -45,7 +46,7 @@ public final class Recoveries {
         .flatMap(restore ->
             Optional.ofNullable(view.status().clusterId())
                 .map(old ->
-                    new RecoveryStatus(old, view.names().pod(0), restore.startedAt(), null)));
+                    new RecoveryStatus(old, view.names().pod(0), restore.startedAt(), null, null)));
   }
 
   /// The restore that this decision marks as succeeded, which abandons the previous cluster.
@@ -57,13 +58,14 @@ public final class Recoveries {
   }
 
   /// Whether the old cluster has regained its quorum, which cancels a pending recovery. A restore
-  /// is never cancelled this way.
+  /// is never cancelled this way. Nor does an isolated sole member cancel it, which serves nobody.
   private static boolean hasQuorumReturned(ClusterView view) {
     return view.status()
         .openRecovery()
         .filter(open -> !Restores.isRestoreRecovery(view, open))
         .filter(open ->
             view.confirmedLeader()
+                .filter(leader -> !Origins.isIsolated(view, leader.pod()))
                 .map(leader -> leader.report().clusterId().toString())
                 .equals(Optional.of(open.lostClusterId())))
         .isPresent();

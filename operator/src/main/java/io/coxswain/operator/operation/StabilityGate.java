@@ -1,10 +1,10 @@
 package io.coxswain.operator.operation;
 
-import io.coxswain.operator.assess.volume.TerminatingVolumes;
 import io.coxswain.operator.assess.membership.BrokenLink;
 import io.coxswain.operator.assess.membership.ConnectedQuorum;
 import io.coxswain.operator.assess.membership.Health;
 import io.coxswain.operator.assess.rollout.MaintenanceWindow;
+import io.coxswain.operator.assess.volume.TerminatingVolumes;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.view.ClusterView;
@@ -100,8 +100,14 @@ public final class StabilityGate {
         .findFirst()
         .map(link ->
             "%s %s when %s can connect to %s; if this lasts, check DNS and port 2380 between them%s"
-                .formatted(pod, verb, situation.podOf(link.from()), situation.podOf(link.to()),
- TerminatingVolumes.all(situation.view()).isEmpty() ? ", or delete the pod of one of the two" : ""));
+                .formatted(
+                    pod,
+                    verb,
+                    situation.podOf(link.from()),
+                    situation.podOf(link.to()),
+                    TerminatingVolumes.all(situation.view()).isEmpty()
+                        ? ", or delete the pod of one of the two"
+                        : ""));
   }
 
   /// Checks the links before a removal. Removing a learner or an unhealthy voter does not weaken

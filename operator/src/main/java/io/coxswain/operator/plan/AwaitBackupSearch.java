@@ -55,7 +55,8 @@ final class AwaitBackupSearch implements Rule {
     }
     History latest = histories.getFirst();
     RestoreSpec restore = view.spec().restore();
-    if (restore != null && RestoreSource.of(view, restore).mayBeHistory(view, latest.getClusterId())) {
+    if (restore != null
+        && RestoreSource.of(view, restore).mayBeHistory(view, latest.getClusterId())) {
       return Optional.empty();
     }
     return Optional.of(
@@ -72,7 +73,8 @@ final class AwaitBackupSearch implements Rule {
   private static Optional<Decision> checkLatestIsCertain(List<History> histories) {
     History latest = histories.getFirst();
     String choose =
-        "replace restore.ifAvailable with from: {clusterId: \"%s\"}".formatted(latest.getClusterId());
+        "replace restore.ifAvailable with from: {clusterId: \"%s\"}"
+            .formatted(latest.getClusterId());
     if (histories.size() > 1) {
       return Optional.of(
           new Decision.Blocked(
@@ -124,7 +126,8 @@ final class AwaitBackupSearch implements Rule {
             .formatted(
                 BackupSearch.choosesSource(view)
                     ? ""
-                    : ", or skip the check (%s)".formatted(view.names().startAnywayCommand(view.uid())),
+                    : ", or skip the check (%s)"
+                        .formatted(view.names().startAnywayCommand(view.uid())),
                 failure.orElse(silence)));
   }
 

@@ -89,7 +89,9 @@ final class BootstrapCluster implements Rule {
         ? Optional.of(
             new Decision.Blocked(
                 Reason.FIRST_SITE_NOT_CONFIRMED,
-                "spec.site has no join, so this site would start a new store. If other sites of the store exist, delete this StoreCluster and add the site again (docs/sites.md). If this is the first site, run: "
+                "spec.site has no join, so this site would start a new store. If other sites of the"
+                    + " store exist, delete this StoreCluster and add the site again"
+                    + " (docs/sites.md). If this is the first site, run: "
                     + view.names().startAnywayCommand(view.uid())))
         : Optional.empty();
   }

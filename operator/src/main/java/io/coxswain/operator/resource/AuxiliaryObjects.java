@@ -1,6 +1,5 @@
 package io.coxswain.operator.resource;
 
-import io.coxswain.operator.backup.BackupSearch;
 import io.coxswain.crd.v1alpha1.BackupSpec;
 import io.coxswain.crd.v1alpha1.BackupStorageSpec;
 import io.coxswain.crd.v1alpha1.ImportSpec;
@@ -8,6 +7,7 @@ import io.coxswain.crd.v1alpha1.RestoreStatus;
 import io.coxswain.crd.v1alpha1.StandbySpec;
 import io.coxswain.operator.backup.AuxiliaryAccess;
 import io.coxswain.operator.backup.BackupSchedule;
+import io.coxswain.operator.backup.BackupSearch;
 import io.coxswain.operator.backup.Backups;
 import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.backup.RestoreSource;
@@ -45,7 +45,9 @@ public final class AuxiliaryObjects {
         .ifPresent(spec ->
             wanted.addAll(
                 List.of(
-                    BackupSearch.isNeeded(view) ? searchDeployment(view, spec) : agentDeployment(view, spec),
+                    BackupSearch.isNeeded(view)
+                        ? searchDeployment(view, spec)
+                        : agentDeployment(view, spec),
                     Services.forAuxiliaryPod(view, AuxiliaryPod.BACKUP))));
     ImportSpec spec = view.spec().importFrom();
     if (spec != null && Imports.isImporting(view)) {

@@ -1,7 +1,5 @@
 package io.coxswain.operator.resource;
 
-import java.util.stream.Stream;
-import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.coxswain.operator.assess.PlanSettings;
 import io.coxswain.operator.assess.SiteBudget;
 import io.coxswain.operator.assess.Sites;
@@ -22,10 +20,12 @@ import io.coxswain.operator.view.RetainedStatus;
 import io.coxswain.operator.view.VolumeSettings;
 import io.coxswain.operator.view.VolumeView;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /// The writes that bring a cluster's objects, except the StatefulSet, to their desired state. They
 /// are idempotent, run in every reconcile, and do not count as a step.
@@ -126,7 +126,8 @@ public record DesiredObjects(
   private static DesiredObjects retentionUpdates(ClusterView view) {
     return new DesiredObjects(
         Stream.concat(
-                objectsToApply(view, List.copyOf(DisruptionBudgets.closed(view).stream().toList())).stream(),
+                objectsToApply(view, List.copyOf(DisruptionBudgets.closed(view).stream().toList()))
+                    .stream(),
                 Secrets.retentionUpdates(view).stream())
             .toList(),
         List.of(),

@@ -1,10 +1,10 @@
 package io.coxswain.operator.resource;
 
-import io.coxswain.operator.assess.volume.TerminatingVolumes;
 import io.coxswain.operator.assess.MemoryUpdate;
 import io.coxswain.operator.assess.SiteBudget;
 import io.coxswain.operator.assess.membership.ConnectedQuorum;
 import io.coxswain.operator.assess.membership.QuorumMath;
+import io.coxswain.operator.assess.volume.TerminatingVolumes;
 import io.coxswain.operator.view.ClusterView;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;

@@ -26,6 +26,7 @@ public record VolumeMark(
     return volume.deletedWithCluster() == deletedWithCluster
         && volume.transport().equals(transport)
         && volume.retained().equals(retained)
+        && volume.markedUid().equals(Optional.of(volume.uid()))
         && volume.memberId().equals(Optional.of(memberId.toString()))
         && volume.clusterId().equals(Optional.of(clusterId.toString()));
   }
@@ -36,6 +37,7 @@ public record VolumeMark(
     annotations.put(
         ClusterNames.DEFAULT_VERSION_ANNOTATION, retained.defaultVersion().orElse(null));
     annotations.put(ClusterNames.PAIRED_ANNOTATION, retained.paired() ? "true" : null);
+    annotations.put(ClusterNames.VOLUME_UID_ANNOTATION, volume.uid());
     annotations.put(ClusterNames.MEMBER_ID_ANNOTATION, memberId.toString());
     annotations.put(ClusterNames.CLUSTER_ID_ANNOTATION, clusterId.toString());
     annotations.put(ClusterNames.PEER_TRANSPORT_ANNOTATION, null);

@@ -37,6 +37,12 @@ final class DataLossPossibleCheck implements ConditionCheck {
           "cluster %s was restored from a backup at %s; writes after the restore point exist only in the old data%s"
               .formatted(last.lostClusterId(), last.startedAt(), accept));
     }
+    if (last.supersededVolumes() != null) {
+      return Finding.ofTrue(
+          Reason.RESTORED,
+          "cluster %s was recovered at %s from the restored volume of %s; writes after that volume's snapshot are lost%s"
+              .formatted(last.lostClusterId(), last.startedAt(), last.survivor(), accept));
+    }
     return Finding.ofTrue(
         Reason.QUORUM_RECOVERED,
         "%s became the only member at %s, after cluster %s lost its quorum; writes that only the other members had are lost, and clients that saw them must list again%s"

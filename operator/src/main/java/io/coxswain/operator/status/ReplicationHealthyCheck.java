@@ -24,7 +24,8 @@ final class ReplicationHealthyCheck implements ConditionCheck {
 
   private static final Duration REPLICATOR_START_MAX = Duration.ofMinutes(2);
 
-  private static final Set<Reason> GATED = Set.of(Reason.CHECKING_REMOTE, Reason.REMOTE_NOT_CHECKED, Reason.REMOTE_HAS_DATA);
+  private static final Set<Reason> GATED =
+      Set.of(Reason.CHECKING_REMOTE, Reason.REMOTE_NOT_CHECKED, Reason.REMOTE_HAS_DATA);
 
   @Override
   public String type() {

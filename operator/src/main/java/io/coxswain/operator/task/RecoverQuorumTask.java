@@ -9,6 +9,7 @@ import io.coxswain.operator.assess.Sites;
 import io.coxswain.operator.assess.membership.Health;
 import io.coxswain.operator.assess.membership.LastKnownList;
 import io.coxswain.operator.assess.membership.QuorumMath;
+import io.coxswain.operator.assess.membership.Survivors;
 import io.coxswain.operator.assess.rollout.NewerFormat;
 import io.coxswain.operator.assess.volume.LostData;
 import io.coxswain.operator.assess.volume.TerminatingVolumes;
@@ -23,7 +24,6 @@ import io.coxswain.operator.view.LeaderView;
 import io.coxswain.operator.view.NodeView;
 import io.coxswain.operator.view.PodView;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,12 +43,6 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskOperat
   /// Without that proof the volume is kept, and the user must delete it.
   private static final Duration CONFIRM_EMPTY_MAX = Duration.ofMinutes(3);
 
-  /// Compares logs by last term and then last index, as an election does (Raft thesis, 3.6.1).
-  private static final Comparator<Map.Entry<String, MemberReport>> LONGEST_LOG =
-      Comparator.comparingLong(
-              (Map.Entry<String, MemberReport> one) -> one.getValue().raft().lastTerm())
-          .thenComparingLong(one -> one.getValue().raft().lastIndex());
-
   @Override
   public TaskVerdict begin(Situation situation) {
     ClusterView view = situation.view();
@@ -56,11 +50,11 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskOperat
     if (leading.isPresent()) {
       return TaskVerdict.reject(leading.get() + ", so no recovery is needed");
     }
-    Map<String, MemberReport> responding = respondingMembers(view);
+    Map<String, MemberReport> responding = Survivors.candidates(view);
     Optional<Map.Entry<String, MemberReport>> survivor =
         responding.entrySet().stream()
             .filter(one -> spec.survivor() == null || spec.survivor().equals(one.getKey()))
-            .max(LONGEST_LOG);
+            .max(Survivors.LONGEST_LOG);
     if (survivor.isEmpty()) {
       return TaskVerdict.waitBecause(
           "waiting for %s to respond, because the recovery needs a survivor"
@@ -120,7 +114,7 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskOperat
           Phase.FAILED,
           leading.get() + " again, so the recovery was abandoned and no data was lost");
     }
-    Map<String, MemberReport> responding = respondingMembers(view);
+    Map<String, MemberReport> responding = Survivors.candidates(view);
     MemberReport report = responding.get(pod);
     return report == null
         ? TaskVerdict.waitBecause(pod + " was chosen as the survivor but has stopped responding")
@@ -134,7 +128,8 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskOperat
                                 report.clusterId().toString(),
                                 pod,
                                 begun.at(),
-                                otherRunningPods(view, pod))),
+                                otherRunningPods(view, pod),
+                                null)),
                         Reason.RECOVERING_QUORUM,
                         "recovering from the survivor %s because cluster %s has lost its quorum"
                             .formatted(pod, report.clusterId()))));
@@ -159,25 +154,6 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum spec) implements TaskOperat
     return view.confirmedLeader()
         .map(LeaderView::pod)
         .map(leader -> leader + " is the leader and has a quorum");
-  }
-
-  /// The responding members that belong to this cluster and have its data, by pod.
-  private static Map<String, MemberReport> respondingMembers(ClusterView view) {
-    String known = view.status().clusterId();
-    return view.pods().keySet().stream()
-        .filter(pod ->
-            view.report(pod)
-                .filter(report -> known == null || known.equals(report.clusterId().toString()))
-                .filter(RecoverQuorumTask::hasJoined)
-                .isPresent())
-        .collect(Collectors.toMap(pod -> pod, pod -> view.report(pod).orElseThrow()));
-  }
-
-  /// Whether the member appears as started in its own member list. A newly added member has neither
-  /// the data nor the member list yet.
-  private static boolean hasJoined(MemberReport report) {
-    return report.membership().members().stream()
-        .anyMatch(member -> member.memberId().equals(report.memberId()) && member.hasStarted());
   }
 
   /// Why the recovery must wait; empty if it may start.

@@ -47,7 +47,11 @@ public final class SucceededTasks implements Rule {
   /// The next step in recording a task that has just succeeded; empty if the task is already
   /// recorded or is not destructive.
   static Optional<Decision.Act> planRecordSuccess(ClusterView view, TaskView task, Begun begun) {
-    String line = begun.at() + nameAndSpecHash(task) + hash(task.repeat()) + (task.spec().replaceMember() == null ? "" : REPLACEMENT);
+    String line =
+        begun.at()
+            + nameAndSpecHash(task)
+            + hash(task.repeat())
+            + (task.spec().replaceMember() == null ? "" : REPLACEMENT);
     return isDestructive(task.spec())
         ? planAnnotationUpdate(view, Stream.concat(recordedLines(view), Stream.of(line)))
         : Optional.empty();

@@ -44,6 +44,9 @@ public record ClusterNames(String namespace, String name) {
   /// On a PVC: the cluster ID of its data, set once its member has joined.
   public static final String CLUSTER_ID_ANNOTATION = "coxswain.dev/cluster-id";
 
+  /// On a PVC: its own UID, which a copy of the PVC does not have.
+  public static final String VOLUME_UID_ANNOTATION = "coxswain.dev/volume-uid";
+
   /// On an adopted PVC: its [VolumeOrigin], until its data is known to belong to this StoreCluster.
   public static final String ORIGIN_ANNOTATION = "coxswain.dev/origin";
 

@@ -9,10 +9,14 @@ import java.util.regex.Pattern;
 /// @param url the address that the data's member has in another cluster; empty if the member has
 ///     not reported yet
 /// @param lastIndex the last entry of that member's Raft log
-public record VolumeOrigin(String url, long lastIndex) {
+/// @param restored whether the PVC was recreated, so that its data may be older than the cluster's
+public record VolumeOrigin(String url, long lastIndex, boolean restored) {
 
   /// The origin of a PVC whose member has not reported yet.
-  public static final VolumeOrigin UNKNOWN = new VolumeOrigin("", 0);
+  public static final VolumeOrigin UNKNOWN = new VolumeOrigin("", 0, false);
+
+  /// Like [#UNKNOWN], for a PVC that was recreated.
+  public static final VolumeOrigin RESTORED = new VolumeOrigin("", 0, true);
 
   private static final Pattern ANNOTATION = Pattern.compile("(\\S+) at index (\\d{1,18})");
 
@@ -24,8 +28,8 @@ public record VolumeOrigin(String url, long lastIndex) {
   public static VolumeOrigin parse(String annotation) {
     Matcher found = ANNOTATION.matcher(annotation);
     return found.matches()
-        ? new VolumeOrigin(found.group(1), Long.parseLong(found.group(2)))
-        : UNKNOWN;
+        ? new VolumeOrigin(found.group(1), Long.parseLong(found.group(2)), false)
+        : annotation.equals(RESTORED.annotation()) ? RESTORED : UNKNOWN;
   }
 
   /// The StoreCluster whose pod a URL names; empty for any other URL.
@@ -40,7 +44,7 @@ public record VolumeOrigin(String url, long lastIndex) {
   }
 
   public String annotation() {
-    return isKnown() ? url + " at index " + lastIndex : "unknown";
+    return isKnown() ? url + " at index " + lastIndex : restored ? "restored" : "unknown";
   }
 
   /// Names the cluster of a known origin.

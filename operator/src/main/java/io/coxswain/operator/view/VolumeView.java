@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /// @param foreign whether it lacks the operator's labels, and so belongs to another program
 /// @param memberId the member whose data it holds; empty until a member has joined
 /// @param clusterId that member's cluster ID
+/// @param markedUid the UID that the PVC had when it was annotated with that member
 /// @param transport what that member's ports accepted when it last ran; empty if not recorded
 /// @param madeFrom a fingerprint of the storage spec it was created from; empty if an older
 ///     operator created it
@@ -41,6 +42,7 @@ public record VolumeView(
     boolean foreign,
     Optional<String> memberId,
     Optional<String> clusterId,
+    Optional<String> markedUid,
     Optional<Transport> transport,
     Optional<String> madeFrom,
     Optional<String> storageClass,
@@ -95,9 +97,17 @@ public record VolumeView(
     return previousOwnerUids.contains(NO_OWNER);
   }
 
+  /// Whether the PVC was recreated before its adoption, and its data has not been checked since.
+  public boolean isRestored() {
+    return origin.equals(Optional.of(VolumeOrigin.RESTORED));
+  }
+
   /// The origin to record when another StoreCluster adopts this PVC; empty for a PVC without data.
   public Optional<VolumeOrigin> originAfterAdoption() {
-    return Optional.of(VolumeOrigin.UNKNOWN).filter(_ -> mayHoldData());
+    boolean restored =
+        isRestored() || markedUid.map(marked -> !marked.equals(uid)).orElse(ownerUid.isEmpty());
+    return Optional.of(restored ? VolumeOrigin.RESTORED : VolumeOrigin.UNKNOWN)
+        .filter(_ -> mayHoldData());
   }
 
   /// The previous owners' UIDs to record when another StoreCluster adopts this PVC. None are

@@ -55,7 +55,8 @@ class RestoresIT {
         RestoreSpecFromBuilder.builder().storage(STORAGE).build(),
         new RestoreSpec.At(null, revision),
         null,
-        null, null);
+        null,
+        null);
   }
 
   private static void askForRestore(ModelCluster cluster) {

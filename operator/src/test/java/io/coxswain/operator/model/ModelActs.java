@@ -94,7 +94,11 @@ public final class ModelActs implements Workload {
     }
     switch (step) {
       case Step.BeginOperation(OperationStatus operation) -> announce(operation);
-      case Step.BeginRecovery _ -> demand(!cluster.hasQuorum(), "gave up a quorum that there is");
+      case Step.BeginRecovery(var recovery) -> {
+        boolean isolated = cluster.copies.isIsolated(recovery.survivor());
+        demand(isolated || !cluster.hasQuorum(), "gave up a quorum that there is");
+        Optional.ofNullable(recovery.supersededVolumes()).ifPresent(volumes.announced::addAll);
+      }
       case Step.BeginTask(var answer) ->
           demand(
               !cluster.tasks.repeatsDestruction(answer.task()),
@@ -136,7 +140,8 @@ public final class ModelActs implements Workload {
         cluster.runs(pod.name())
             && cluster.member(pod.name()).isPresent()
             && !givenUp
-            && cluster.copies.mayServe(pod);
+            && cluster.copies.mayServe(pod)
+            && cluster.volumes.values().stream().noneMatch(VolumeView::isRestored);
     demand(!works || !fresh, "deleted %s, which ran", pod.name());
     return takeAway(pod);
   }

@@ -232,7 +232,8 @@ public final class ModelHelpers {
   }
 
   boolean isBornRestored() {
-    if (cluster.spec().bringsData() && !(taken.isEmpty() && restore != null && restore.mayStartEmpty())) {
+    if (cluster.spec().bringsData()
+        && !(taken.isEmpty() && restore != null && restore.mayStartEmpty())) {
       assertThat(taken).as("restores that the first member has").isNotEmpty();
       assertThat(cluster.membersConfig).containsEntry("initial-cluster-state", "existing");
     }

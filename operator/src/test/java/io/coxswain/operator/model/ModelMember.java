@@ -67,6 +67,9 @@ public final class ModelMember {
   /// How far it has copied the log.
   public long matchIndex;
 
+  /// How many entries its own report lacks, because its volume is from an earlier moment.
+  public long missingEntries;
+
   ModelMember(MemberId id, String pod) {
     this.id = id;
     this.pod = pod;

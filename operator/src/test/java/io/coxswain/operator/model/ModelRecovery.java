@@ -80,6 +80,7 @@ public final class ModelRecovery {
     if (goesOn && data.equals(Optional.of(cluster.clusterId.toString()))) {
       cluster.members.stream()
           .filter(member -> !member.pod.equals(pod) && member.up && hasStarted(member))
+          .filter(member -> !cluster.copies.isIsolated(member.pod))
           // A learner that has not joined has no data to serve, and no vote.
           .filter(member -> member.started || !member.learner)
           .forEach(member -> rivals.add("let %s run on beside %s".formatted(member.pod, pod)));

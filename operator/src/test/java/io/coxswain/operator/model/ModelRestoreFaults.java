@@ -113,7 +113,8 @@ final class ModelRestoreFaults {
             RestoreSpecFromBuilder.builder().storage(STORAGE).build(),
             new RestoreSpec.At(null, revision),
             null,
-            null, null);
+            null,
+            null);
     cluster.tasks.ask(
         "restore-at-" + cluster.upMillis,
         StoreTaskSpec.restore("config", restore).withDeadlineSeconds(120));

@@ -72,6 +72,7 @@ public final class ModelStorage {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         cluster.setVolumesFrom,
         Optional.of(Objects.requireNonNullElse(storageClass, "standard")),
         bytes,
@@ -129,6 +130,13 @@ public final class ModelStorage {
     changeAll(volume -> volume.capacityBytes(0));
   }
 
+  /// A backup tool recreates a pod's PVC with its metadata and data.
+  public void restore(String pod) {
+    String uid = "uid-of-restored-volume-" + pod + "-" + ++created;
+    written.add(uid);
+    change(of(pod).orElseThrow(), volume -> volume.uid(uid));
+  }
+
   /// Removes the operator's labels from a pod's PVC.
   public void unlabel(String pod) {
     change(
@@ -174,6 +182,7 @@ public final class ModelStorage {
         volume -> {
           volume.memberId(Optional.of(mark.memberId().toString()));
           volume.clusterId(Optional.of(mark.clusterId().toString()));
+          volume.markedUid(Optional.of(volume.uid()));
           volume.transport(mark.transport());
           volume.retained(mark.retained());
           volume.deletedWithCluster(mark.deletedWithCluster());

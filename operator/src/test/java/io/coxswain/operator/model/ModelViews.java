@@ -123,7 +123,7 @@ public final class ModelViews {
             leads,
             cluster.term,
             cluster.leader.orElse(new MemberId(0)),
-            leads ? cluster.lastIndex : self.matchIndex,
+            leads ? cluster.lastIndex : self.matchIndex - self.missingEntries,
             cluster.term,
             self.learner,
             leads ? progress(cluster, self) : List.of()),

@@ -90,7 +90,8 @@ public class ModelObserver extends Observer {
         "rv-" + cluster.setVersion,
         new StoreClusterReader.Reading(cluster.spec(), cluster.specProblems),
         cluster.status,
-        new UserAnnotations(cluster.acceptedClusterId, cluster.restart, cluster.helpers.startsAnyway));
+        new UserAnnotations(
+            cluster.acceptedClusterId, cluster.restart, cluster.helpers.startsAnyway));
   }
 
   private OwnedObjects objects() {

@@ -2,17 +2,13 @@ package io.coxswain.operator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coxswain.api.backup.AgentReport;
 import io.coxswain.api.migration.ImportReport;
 import io.coxswain.api.migration.Switch;
 import io.coxswain.crd.v1alpha1.AuthSpec;
-import io.coxswain.crd.v1alpha1.BackupSpecBuilder;
-import io.coxswain.crd.v1alpha1.BackupStorageSpecBuilder;
 import io.coxswain.crd.v1alpha1.ImportSpec;
 import io.coxswain.crd.v1alpha1.RestoreSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.TlsSpec;
-import io.coxswain.operator.backup.Backups;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelUsers;
 import io.coxswain.operator.model.ModelViews;

@@ -1,8 +1,5 @@
 package io.coxswain.operator.task;
 
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
-import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.BackupStorageSpecBuilder;
@@ -20,9 +17,12 @@ import io.coxswain.operator.view.VolumeView;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class SucceededTasksTest {
 

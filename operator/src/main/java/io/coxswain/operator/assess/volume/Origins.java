@@ -68,7 +68,7 @@ public final class Origins {
                 .flatMap(member -> foreignUrl(view.names(), view.site().isPresent(), member))
                 .map(url ->
                     new Copy(
-                        new VolumeOrigin(url, report.raft().lastIndex()),
+                        new VolumeOrigin(url, report.raft().lastIndex(), false),
                         report.memberId(),
                         report.clusterId())));
   }

@@ -20,6 +20,7 @@ import io.coxswain.operator.view.VolumeView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Plans the addition of a member. All voters must be healthy, the volume must be unused, and the
 /// backoff after a failed attempt must have passed.
@@ -141,6 +142,17 @@ final class Additions {
           new Decision.Blocked(
               Reason.FOREIGN_VOLUME,
               "PVC %s belongs to an earlier StoreCluster with the same name, so a new member cannot use it; delete the PVC if its data is not needed"
+                  .formatted(leftover.name())));
+    }
+    if (view.status().knownRecoveries().stream()
+        .flatMap(recovery -> Stream.ofNullable(recovery.supersededVolumes()))
+        .anyMatch(uids -> uids.contains(leftover.uid()))) {
+      return Optional.of(
+          FreshVolume.planNextStep(
+              view,
+              leftover,
+              Reason.SCALING_OUT,
+              "deleting PVC %s, because the cluster was recovered from a newer volume"
                   .formatted(leftover.name())));
     }
     return leftover

@@ -1,11 +1,11 @@
 package io.coxswain.operator.plan.membership;
 
-import io.coxswain.operator.assess.volume.TerminatingVolumes;
-import io.coxswain.operator.assess.volume.RecreatedVolumes;
 import io.coxswain.crd.v1alpha1.OperationStatus;
 import io.coxswain.operator.assess.membership.Health;
 import io.coxswain.operator.assess.membership.QuorumMath;
 import io.coxswain.operator.assess.volume.LostData;
+import io.coxswain.operator.assess.volume.RecreatedVolumes;
+import io.coxswain.operator.assess.volume.TerminatingVolumes;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Rule;
 import io.coxswain.operator.decision.Situation;

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Records where adopted volumes come from (see [Origins]). It leaves this StoreCluster's own
-/// members to [EndIsolation], and copies to [CopiedVolumes].
+/// members to [EndIsolation], copies to [CopiedVolumes], and restored ones to [RestoredVolumes].
 public final class CheckOrigin implements Rule {
 
   private static final Duration RECHECK = Duration.ofSeconds(1);
@@ -59,7 +59,13 @@ public final class CheckOrigin implements Rule {
     }
     List<VolumeView> unknown =
         unconfirmed.stream().filter(volume -> !Origins.isCopy(volume)).toList();
+    boolean compares = RestoredVolumes.needComparison(view);
+    if (compares && view.statefulSet().isEmpty()) {
+      // The bootstrap creates an isolated StatefulSet first.
+      return recordCopy(view, unknown);
+    }
     return recordCopy(view, unknown)
+        .or(() -> compares ? RestoredVolumes.planNextStep(view) : Optional.empty())
         .or(() -> confirmOwn(view, unknown))
         .or(() -> awaitReports(view, unknown))
         .or(() ->

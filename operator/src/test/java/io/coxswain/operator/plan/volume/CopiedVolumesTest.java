@@ -191,7 +191,7 @@ class CopiedVolumesTest {
     "https://10.0.0.1:2380, a cluster with the peer URL https://10.0.0.1:2380"
   })
   void theAnnotationNamesTheOrigin(String url, String description) {
-    VolumeOrigin origin = VolumeOrigin.parse(new VolumeOrigin(url, 7).annotation());
+    VolumeOrigin origin = VolumeOrigin.parse(new VolumeOrigin(url, 7, false).annotation());
 
     assertThat(origin.lastIndex()).isEqualTo(7);
     assertThat(origin.describe()).isEqualTo(description);

@@ -1,7 +1,7 @@
 package io.coxswain.tools.agent;
 
-import io.coxswain.api.backup.SearchResult;
 import io.coxswain.api.backup.Manifest;
+import io.coxswain.api.backup.SearchResult;
 import io.coxswain.tools.archive.Archive;
 import io.coxswain.tools.archive.Archives;
 import java.io.IOException;
@@ -32,7 +32,10 @@ public final class EarlierBackups {
             SearchResult.History.newBuilder()
                 .setClusterId(Archives.nameOf(archive, all))
                 .setNewestBackup(
-                    backups.stream().map(Manifest::getId).max(Comparator.naturalOrder()).orElseThrow())
+                    backups.stream()
+                        .map(Manifest::getId)
+                        .max(Comparator.naturalOrder())
+                        .orElseThrow())
                 .setLivingWriter(WriterClaim.hasLivingWriter(archive, now))
                 .build());
       }

@@ -198,7 +198,11 @@ final class WriterClaim {
 
   /// Whether any agent has recently renewed the archive's record.
   static boolean hasLivingWriter(Archive archive, Instant now) throws IOException {
-    return archive.writerFile().read().filter(found -> isRenewedAfter(found, now.minus(SILENCE))).isPresent();
+    return archive
+        .writerFile()
+        .read()
+        .filter(found -> isRenewedAfter(found, now.minus(SILENCE)))
+        .isPresent();
   }
 
   private static boolean isRenewedAfter(WriterRecord writer, Instant limit) {

@@ -1,7 +1,6 @@
 package io.coxswain.tools.command;
 
 import io.coxswain.api.standby.BootstrapVerdict;
-import io.coxswain.api.text.SafeText;
 import io.coxswain.client.ClientCredentials;
 import io.coxswain.client.Failures;
 import io.coxswain.tools.standby.GrpcCluster;

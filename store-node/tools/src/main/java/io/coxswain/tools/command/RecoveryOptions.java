@@ -1,6 +1,5 @@
 package io.coxswain.tools.command;
 
-import java.util.ArrayList;
 import io.coxswain.api.backup.Manifest;
 import io.coxswain.server.node.ToolSupport;
 import io.coxswain.tools.archive.Archive;
@@ -14,6 +13,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -5,7 +5,6 @@ import io.coxswain.client.Failures;
 import io.coxswain.server.node.ToolSupport;
 import io.coxswain.tools.agent.Agent;
 import io.coxswain.tools.agent.AgentMetrics;
-import io.coxswain.tools.agent.EarlierBackups;
 import io.coxswain.tools.agent.GrpcSource;
 import io.coxswain.tools.agent.Policy;
 import io.coxswain.tools.archive.Archives;
@@ -123,9 +122,7 @@ final class RunCommand implements Callable<Integer> {
     try (StatusServer server =
         new StatusServer(
             listen.withPort(port),
-            () ->
-                agent.report().toBuilder()
-                    .setKeyId(archives.codec().keyId()))) {
+            () -> agent.report().toBuilder().setKeyId(archives.codec().keyId()))) {
       server.servePublic("/metrics", new AgentMetrics(agent, policy)::scrape);
       cluster.requestToken().ifPresent(token -> server.acceptRequests(token, agent::requestBackup));
       if (store instanceof DirectoryStore directory) {

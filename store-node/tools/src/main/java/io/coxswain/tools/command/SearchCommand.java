@@ -1,6 +1,5 @@
 package io.coxswain.tools.command;
 
-import java.util.Optional;
 import io.coxswain.api.backup.AgentReport;
 import io.coxswain.api.backup.SearchResult;
 import io.coxswain.tools.agent.EarlierBackups;
@@ -11,6 +10,7 @@ import io.coxswain.tools.process.Worker;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;

@@ -1,27 +1,27 @@
 package io.coxswain.tools.agent;
 
-import io.coxswain.api.backup.SearchResult;
-import io.coxswain.api.backup.WriterRecord;
-import io.coxswain.tools.archive.Times;
-import java.util.stream.Stream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coxswain.api.backup.Manifest;
+import io.coxswain.api.backup.SearchResult;
+import io.coxswain.api.backup.WriterRecord;
 import io.coxswain.tools.archive.Archive;
 import io.coxswain.tools.archive.Archives;
 import io.coxswain.tools.archive.Codec;
 import io.coxswain.tools.archive.Scratch;
+import io.coxswain.tools.archive.Times;
 import io.coxswain.tools.storage.DirectoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EarlierBackupsTest {
 
@@ -53,12 +53,15 @@ class EarlierBackupsTest {
     try (Scratch scratch = Scratch.createIn(work)) {
       Archives archives = new Archives(new DirectoryStore(storage), Codec.PLAIN, scratch);
       put(archives.get("a1", 1), "shop/config", 2);
-      archives.get("a1", 1).writerFile().write(
-          WriterRecord.newBuilder()
-              .addAddresses("config:2379")
-              .setRenewedAt(Times.toTimestamp(Instant.ofEpochSecond(renewedAt)))
-              .setReleased(released)
-              .build());
+      archives
+          .get("a1", 1)
+          .writerFile()
+          .write(
+              WriterRecord.newBuilder()
+                  .addAddresses("config:2379")
+                  .setRenewedAt(Times.toTimestamp(Instant.ofEpochSecond(renewedAt)))
+                  .setReleased(released)
+                  .build());
 
       assertThat(search(archives).getFirst().getLivingWriter()).isEqualTo(living);
     }
@@ -67,14 +70,18 @@ class EarlierBackupsTest {
   @Test
   void anArchiveOfUnknownOriginFailsTheSearch() throws IOException {
     try (Scratch scratch = Scratch.createIn(work)) {
-      put(new Archives(new DirectoryStore(storage), Codec.PLAIN, scratch).get("a1", 1), "shop/config", 2);
+      put(
+          new Archives(new DirectoryStore(storage), Codec.PLAIN, scratch).get("a1", 1),
+          "shop/config",
+          2);
       try (Stream<Path> files = Files.walk(storage)) {
         for (Path manifest : files.filter(file -> file.toString().endsWith(".json")).toList()) {
           Files.writeString(manifest, "damaged");
         }
       }
 
-      assertThatThrownBy(() -> search(new Archives(new DirectoryStore(storage), Codec.PLAIN, scratch)))
+      assertThatThrownBy(
+              () -> search(new Archives(new DirectoryStore(storage), Codec.PLAIN, scratch)))
           .hasMessageContaining("no readable manifest");
     }
   }

@@ -1,6 +1,5 @@
 package io.coxswain.tools.command;
 
-import io.coxswain.harness.FreePorts;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -22,6 +21,7 @@ import io.coxswain.api.etcd.WatchGrpc;
 import io.coxswain.api.standby.ReplicatorReport;
 import io.coxswain.api.standby.StandbyState;
 import io.coxswain.client.Connection;
+import io.coxswain.harness.FreePorts;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.ProcessCluster;
 import io.grpc.Metadata;

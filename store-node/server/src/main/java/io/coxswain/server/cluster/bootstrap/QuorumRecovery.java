@@ -152,12 +152,11 @@ public final class QuorumRecovery {
     WriteAheadLog.Opened opened = WriteAheadLog.open(disk, DataLayout.WAL);
     try (WriteAheadLog log = opened.log()) {
       Survivor survivor = readSurvivorState(Recovery.RECOVER_QUORUM, opened.recovered());
-      if (!survivor.alone()) {
-        writeMarker(
-            "--quorum-survivors",
-            survivor,
-            becomeOnlyMember(Recovery.RECOVER_QUORUM, survivor, log, opened.recovered()));
-      }
+      // A sole member recovers too, because its restored volume needs the higher revision.
+      writeMarker(
+          "--quorum-survivors",
+          survivor,
+          becomeOnlyMember(Recovery.RECOVER_QUORUM, survivor, log, opened.recovered()));
     }
   }
 

@@ -185,6 +185,16 @@ class QuorumRecoveryTest {
   }
 
   @Test
+  void aSoleMemberThatIsNamedGetsANewClusterIdToo() throws IOException {
+    carryOut(Recovery.FORCE_NEW_CLUSTER);
+
+    startAs("a");
+
+    assertThat(log().identity()).isEqualTo(new LogIdentity(self, MINTED));
+    assertAlone(log());
+  }
+
+  @Test
   void allOthersStayAwayWithTheirData() throws IOException {
     RecoveredLog before = log();
     assertThatThrownBy(() -> startAs("b"))
