@@ -31,6 +31,9 @@ import java.util.function.Supplier;
 
 /// The server's interface to `store-node/tools`, which runs the state machine outside a member.
 public final class ToolSupport {
+  /// The amount by which a restore raises the revision by default.
+  public static final long DEFAULT_BUMP = RestoreConfig.DEFAULT_BUMP;
+
   private ToolSupport() {}
 
   /// Prints the output of `--version` and returns true if any argument asks for it.

@@ -122,12 +122,15 @@ class QuorumLostIT {
 
   @Test
   void forceNewClusterKeepsTheClusterIdAndOldMembersThatFindItStop() throws Exception {
+    survivor.await("feature level 4", () -> survivor.content().featureLevel() >= 4);
     loseTheQuorumUnderLoad();
+    long seen = survivor.status().getHeader().getRevision();
     survivor.stop();
     survivor.start("--force-new-cluster");
     survivor.awaitLeader();
 
     assertEverythingIsThere(survivor);
+    assertWatchesMustRelist(seen + 1_000_000);
     assertThat(survivor.status().getHeader().getClusterId()).isEqualTo(clusterId);
     assertThat(listed(survivor)).extracting(Member::getName).containsExactly("a");
 

@@ -50,7 +50,7 @@ class RestoredClusterStress {
       first.wipe();
 
       for (MemberProcess member : cluster.members()) {
-        assertThat(member.restore(snapshot)).as(member.log()).isZero();
+        assertThat(member.restore(snapshot, "--bump-revision=0")).as(member.log()).isZero();
       }
       cluster.start();
       assertThat(first.put("next", "1")).isEqualTo(saved.getHashRevision() + 1);

@@ -22,7 +22,7 @@ final class RestoreOptions {
       description =
           "Add this number to the revision and mark the history as compacted. 0 keeps the revision"
               + " and the history. Default: ${DEFAULT-VALUE}.")
-  long bump = 1_000_000_000;
+  long bump = ToolSupport.DEFAULT_BUMP;
 
   @Option(
       names = "--port",
@@ -75,12 +75,10 @@ final class RestoreOptions {
   }
 
   private List<String> restoreArguments(Path file, long revisionsBehind) {
-    List<String> arguments = new ArrayList<>(List.of("--from=" + file));
-    if (bump != 0) {
-      // Add `revisionsBehind` to the bump, because clients may have seen the higher revisions of a
-      // cluster that was restored earlier.
-      arguments.addAll(List.of("--mark-compacted", "--bump-revision=" + (bump + revisionsBehind)));
-    }
+    // Add `revisionsBehind` to the bump, because clients may have seen the higher revisions of a
+    // cluster that was restored earlier.
+    long total = bump == 0 ? 0 : bump + revisionsBehind;
+    List<String> arguments = new ArrayList<>(List.of("--from=" + file, "--bump-revision=" + total));
     arguments.addAll(flags);
     return arguments;
   }

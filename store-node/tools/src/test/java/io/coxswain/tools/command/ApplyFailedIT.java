@@ -9,6 +9,7 @@ import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.Poller;
 import io.coxswain.harness.ProcessCluster;
 import io.coxswain.raft.Entry;
+import io.coxswain.server.node.ToolSupport;
 import io.coxswain.server.storage.wal.PoisonEntry;
 import io.coxswain.tools.command.CommandRunner.Run;
 import java.nio.file.Path;
@@ -71,7 +72,7 @@ class ApplyFailedIT {
 
       for (MemberProcess member : cluster.members()) {
         member.wipe();
-        assertThat(member.restore(snapshot())).as(member.log()).isZero();
+        assertThat(member.restore(snapshot(), "--bump-revision=0")).as(member.log()).isZero();
       }
       cluster.start();
       first.reconnect();
@@ -102,7 +103,7 @@ class ApplyFailedIT {
       assertThat(member.restore(snapshot())).as(member.log()).isZero();
       cluster.start();
       assertThat(member.pairs("a", "z")).isEqualTo(Map.of("key", "value"));
-      assertThat(member.put("after", "1")).isEqualTo(revision + 1);
+      assertThat(member.put("after", "1")).isEqualTo(revision + ToolSupport.DEFAULT_BUMP + 1);
     }
   }
 

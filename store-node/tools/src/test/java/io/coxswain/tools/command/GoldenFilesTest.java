@@ -125,7 +125,9 @@ class GoldenFilesTest {
             })
             .execute(arguments);
     assertThat(exitCode).isZero();
-    var _ = ToolSupport.restore(List.of("--from=" + file, "--data-dir=" + memberData()));
+    var _ =
+        ToolSupport.restore(
+            List.of("--from=" + file, "--bump-revision=0", "--data-dir=" + memberData()));
 
     try (EmbeddedMember member = EmbeddedMember.start(directory);
         OneSide client = new OneSide(member.clientUrl())) {

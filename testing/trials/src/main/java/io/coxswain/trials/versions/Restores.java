@@ -30,9 +30,9 @@ public record Restores(Build build, Path home) {
     return file;
   }
 
-  /// Restores a snapshot file. The caller closes the running member.
+  /// Restores a snapshot file with its revisions and history. The caller closes the running member.
   public MemberProcess ofFile(String name, Path file) throws IOException, InterruptedException {
-    return restore(name, List.of("restore", "--from=" + file));
+    return restore(name, List.of("restore", "--from=" + file, "--bump-revision=0"));
   }
 
   /// Restores an archive with its revisions and history. The caller closes the running member.

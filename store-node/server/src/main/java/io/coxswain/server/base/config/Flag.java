@@ -98,7 +98,8 @@ enum Flag {
       Kind.BOOLEAN,
       "false",
       "Quorum recovery as in etcd: make this member a single-member cluster with the"
-          + " same cluster ID. Use it once, on one surviving member."),
+          + " same cluster ID. It raises the revision if writes may be lost. Use it once, on one"
+          + " surviving member."),
 
   DISCOVERY_ENDPOINTS(
       Group.DISCOVERY,

@@ -17,9 +17,11 @@ public final class HelpText {
               coxswain-store [flags]
                 Start a member of the store. It accepts etcd's flags; --x-y can also be set as ETCD_X_Y.
 
-              coxswain-store restore --from FILE [--bump-revision N --mark-compacted] [--skip-hash-check] [flags]
+              coxswain-store restore --from FILE [--bump-revision N] [--skip-hash-check] [flags]
                 Create the data directory of a new cluster's member from an etcd or Coxswain snapshot.
                 It uses --data-dir, --wal-dir, --name, --initial-cluster and --initial-cluster-token.
+                It raises the revision by a billion, so that clients see no revision twice. To keep the
+                revisions and the history in a migration, set --bump-revision 0.
                 For --importing, --users and --stage, see docs/backup.md; for --standby, docs/standby.md.
 
               coxswain-store check-swap [flags]

@@ -32,6 +32,10 @@ public record RestoreConfig(
     Follows follows,
     String stage,
     NodeConfig member) {
+  /// The default of `--bump-revision`. It exceeds the writes that any cluster can have accepted since
+  /// a recent snapshot.
+  public static final long DEFAULT_BUMP = 1_000_000_000;
+
   /// Values of `--users`.
   public enum Users {
     /// Keeps the snapshot's users and authentication setting.
@@ -152,20 +156,25 @@ public record RestoreConfig(
   }
 
   private static long parseBumpRevision(Map<String, String> flags) {
-    String text = flags.getOrDefault(BUMP, "0");
+    boolean keepsByDefault =
+        flags.containsKey(MARK)
+            ? !isTrue(flags, MARK)
+            : isTrue(flags, STANDBY) || isTrue(flags, IMPORTING);
+    String text = flags.getOrDefault(BUMP, Long.toString(keepsByDefault ? 0 : DEFAULT_BUMP));
     if (!text.matches("\\d{1,16}")) {
       throw new ConfigRefused(
           "--bump-revision must be a number of at most 16 digits, such as 1000000000, was \"%s\"."
               .formatted(text));
     }
     long bump = Long.parseLong(text);
-    if ((bump > 0) != isTrue(flags, MARK)) {
+    if (flags.containsKey(MARK) && (bump > 0) != isTrue(flags, MARK)) {
       throw new ConfigRefused(
-          "--bump-revision and --mark-compacted must be used together, so that watchers"
-              + " learn that revisions were skipped.");
+          "--mark-compacted contradicts --bump-revision=%d. A restore compacts the history exactly if it raises the revision, so that watchers list their keys again. Remove --mark-compacted."
+              .formatted(bump));
     }
     if (bump > 0 && isTrue(flags, IMPORTING)) {
-      throw new ConfigRefused("--importing preserves etcd's revisions; remove --bump-revision.");
+      throw new ConfigRefused(
+          "--importing preserves etcd's revisions; remove --bump-revision and --mark-compacted.");
     }
     return bump;
   }

@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// From feature level 3, each kind of recovery also gives the cluster a new incarnation ID
 /// (decision 088). From level 4, the same entry raises the revision and marks it as compacted,
-/// except with `--force-new-cluster` (decision 010).
+/// unless `--force-new-cluster` provably loses no write (decision 010).
 public final class QuorumRecovery {
   private static final Logger LOG = LoggerFactory.getLogger(QuorumRecovery.class);
 
@@ -170,12 +170,12 @@ public final class QuorumRecovery {
     if (mode != Recovery.FORCE_NEW_CLUSTER) {
       DataDirMounts.requireWalReplaceable(disk);
     }
+    boolean mayLoseWrites = mode != Recovery.FORCE_NEW_CLUSTER || !survivor.keepsAllWrites(found);
+    boolean bumpsRevision =
+        mayLoseWrites && survivor.reachesFeatureLevel(LevelEntries.BUMP_LEVEL, log);
     List<Payload> payloads = new ArrayList<>();
     // Put the entry that starts the new incarnation first, so that no log can contain the member
     // removals without it.
-    boolean bumpsRevision =
-        mode != Recovery.FORCE_NEW_CLUSTER
-            && survivor.reachesFeatureLevel(LevelEntries.BUMP_LEVEL, log);
     if (survivor.reachesFeatureLevel(LevelEntries.RECOVERY_LEVEL, log)) {
       payloads.add(LevelEntries.recoveryPayload(randomId(), bumpsRevision));
     }
@@ -201,7 +201,7 @@ public final class QuorumRecovery {
         .addKeyValue("cluster", Long.toHexString(identity.clusterId()))
         .addKeyValue("old-cluster", Long.toHexString(found.identity().clusterId()))
         .log("starting quorum recovery with this member as the only member");
-    if (!bumpsRevision) {
+    if (mayLoseWrites && !bumpsRevision) {
       LOG.atWarn()
           .addKeyValue("remedy", "restart all clients that watch or cache keys")
           .log("the revisions of lost writes will be reused, so watchers can miss events");
@@ -233,6 +233,12 @@ public final class QuorumRecovery {
         from = batch.getLast().index() + 1;
       }
       return reached;
+    }
+
+    /// Whether no write can be lost: the member is the only voter, and keeps its whole log.
+    boolean keepsAllWrites(RecoveredLog found) {
+      return conf.voters().stream().allMatch(voter -> voter == id)
+          && lastIndex >= found.lastIndex();
     }
 
     List<Long> otherMemberIds() {

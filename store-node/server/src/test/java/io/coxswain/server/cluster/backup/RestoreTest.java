@@ -51,6 +51,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class RestoreTest {
+  private static final String KEEP_REVISIONS = "--bump-revision=0";
+
   private final ExportedStore source = new ExportedStore();
   private final SeededRandomness random = new SeededRandomness(1);
   private SimulatedDisk disk = new SimulatedDisk(random);
@@ -68,7 +70,7 @@ class RestoreTest {
       disk = new SimulatedDisk(random);
       disk.trouble().cutPowerAfter(changes);
       try {
-        restore(snapshot);
+        restore(snapshot, KEEP_REVISIONS);
         cut = false;
       } catch (PowerCut _) {
         // the disk is looked at below
@@ -76,7 +78,7 @@ class RestoreTest {
       disk.crash();
       if (cut && disk.exists(DataLayout.RESTORING)) {
         assertThatThrownBy(this::start).hasMessageContaining("RESTORE_UNFINISHED");
-        restore(snapshot);
+        restore(snapshot, KEEP_REVISIONS);
         repeated++;
       } else if (cut && !disk.exists(DataLayout.MEMBER)) {
         continue;
@@ -148,8 +150,38 @@ class RestoreTest {
   }
 
   @Test
-  void aMemberIsNeverOverwritten() throws Exception {
+  void byDefaultNoRevisionAfterTheSnapshotIsReused() throws Exception {
+    long raised = source.kv.currentRevision() + RestoreConfig.DEFAULT_BUMP;
+
     restore(source.snapshot());
+
+    MvccStore restored =
+        MvccStore.open(
+            ModelStateStore.on(disk, random).open(new StateDirectory(disk).recoverCurrent(2)));
+    assertThat(restored.currentRevision()).isEqualTo(raised);
+    assertThat(restored.compactedRevision()).isEqualTo(raised);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--users=keep, 1000000000",
+    "--stage=s, 1000000000",
+    "--mark-compacted, 1000000000",
+    "--standby=false --importing=false, 1000000000",
+    "--bump-revision=5, 5",
+    "--bump-revision 5 --mark-compacted, 5",
+    "--bump-revision=0, 0",
+    "--mark-compacted=false, 0",
+    "--standby, 0",
+    "--importing, 0"
+  })
+  void onlyAMigrationOrAStandbyKeepsItsRevisions(String flags, long bump) {
+    assertThat(config(flags.split(" ", -1)).bumpRevision()).isEqualTo(bump);
+  }
+
+  @Test
+  void aMemberIsNeverOverwritten() throws Exception {
+    restore(source.snapshot(), KEEP_REVISIONS);
     byte[] empty = new ExportedStore().snapshot();
     assertThatThrownBy(() -> restore(empty)).hasMessageContaining("already contains a member");
     assertThat(start()).isEqualTo(source.kv.hash(0));
@@ -220,7 +252,7 @@ class RestoreTest {
     TenantSpace.Usage usage = source.kv.tenantSpace().usageOf(tenant);
     assertThat(usage.historyBytes()).isPositive();
 
-    assertThat(restoredTenants().usageOf(tenant)).isEqualTo(usage);
+    assertThat(restoredTenants(KEEP_REVISIONS).usageOf(tenant)).isEqualTo(usage);
     assertThat(new FormatFile(disk).read()).isEqualTo(FeatureLevel.TWO);
     assertThat(restoredTenants("--bump-revision=9", "--mark-compacted").usageOf(tenant).bytes())
         .isEqualTo(usage.liveBytes());
@@ -284,16 +316,19 @@ class RestoreTest {
 
   @ParameterizedTest
   @CsvSource({
-    "--mark-compacted,must be used together",
-    "--bump-revision=5,must be used together",
+    "--bump-revision=0 --mark-compacted,contradicts --bump-revision=0",
+    "--bump-revision=5 --mark-compacted=false,contradicts --bump-revision=5",
+    "--importing --bump-revision=5,preserves etcd's revisions",
+    "--importing --mark-compacted,preserves etcd's revisions",
+    "--standby --mark-compacted,keeps the primary's revisions",
     "--bump-revision=-1,must be a number",
     "--stage=../a,letters",
     "--users=all,must be keep",
     "--from,needs --from FILE",
     "--name=c,find local name"
   })
-  void flagsThatMakeNoSenseAreRefused(String flag, String words) {
-    assertThatThrownBy(() -> config(flag))
+  void flagsThatMakeNoSenseAreRefused(String flags, String words) {
+    assertThatThrownBy(() -> config(flags.split(" ", -1)))
         .isInstanceOf(ConfigRefused.class)
         .hasMessageContaining(words);
   }

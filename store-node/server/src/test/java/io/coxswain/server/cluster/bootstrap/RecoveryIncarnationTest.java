@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.api.raftpb.FeatureLevelChange;
 import io.coxswain.api.standby.EarlierIncarnation;
+import io.coxswain.raft.Bytes;
+import io.coxswain.raft.ConfChange;
 import io.coxswain.raft.Entry;
 import io.coxswain.raft.HardState;
 import io.coxswain.raft.Payload;
@@ -22,6 +24,7 @@ import io.coxswain.server.statemachine.apply.LevelEntries;
 import io.coxswain.server.statemachine.apply.RequestEncoder;
 import io.coxswain.server.statemachine.contract.Caller;
 import io.coxswain.server.statemachine.contract.RequestKind;
+import io.coxswain.server.statemachine.membership.ConfigChangeContext;
 import io.coxswain.server.storage.wal.WriteAheadLog;
 import java.io.IOException;
 import java.util.List;
@@ -30,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A quorum recovery starts a new incarnation exactly if the entries that it keeps reach feature level 3.
-/// From level 4 it also raises the revision, except with `--force-new-cluster`.
+/// From level 4 it also raises the revision, unless `--force-new-cluster` loses no write.
 class RecoveryIncarnationTest {
   private static final long FIRST_INCARNATION = 7;
 
@@ -96,7 +99,10 @@ class RecoveryIncarnationTest {
   @ParameterizedTest
   @CsvSource({
     "RECOVER_QUORUM, 4, APPENDED, 1", "RECOVER_QUORUM, 4, APPLIED, 1", "NONE, 4, COMMITTED, 1",
-    "FORCE_NEW_CLUSTER, 4, APPLIED, 0", "RECOVER_QUORUM, 3, APPLIED, 0", "NONE, 3, APPENDED, 0"
+    "FORCE_NEW_CLUSTER, 4, APPLIED, 1", "FORCE_NEW_CLUSTER, 5, COMMITTED, 1",
+        "NONE, 3, APPENDED, 0",
+    "FORCE_NEW_CLUSTER, 4, APPENDED, 0", "FORCE_NEW_CLUSTER, 3, APPLIED, 0",
+        "RECOVER_QUORUM, 3, APPLIED, 0"
   })
   void theRevisionIsRaisedOnceWithTheFlagLeftSet(Recovery flag, int level, Raise raise, int bumps)
       throws IOException {
@@ -109,6 +115,60 @@ class RecoveryIncarnationTest {
 
     assertThat(StoredState.revisionAfter(disk, random.split(), timing, entries()))
         .isEqualTo(1 + bumps * LevelEntries.RECOVERY_BUMP);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, COMMITTED, THREE", "4, COMMITTED, FOUR", "5, APPLIED, FIVE", "5, APPENDED, ONE"})
+  void forceNewClusterNeverRaisesTheLevel(int level, Raise raise, FeatureLevel expected)
+      throws IOException {
+    bootstrap(level, raise);
+
+    recover(Recovery.FORCE_NEW_CLUSTER);
+
+    assertThat(applyLog().level()).isEqualTo(expected);
+  }
+
+  /// Each change is `+` for a learner, `^` for a voter or `-` for a removal, and a member's name.
+  @ParameterizedTest
+  @CsvSource({
+    "-b -c +d, 3, 0",
+    "-b -c +d +e, 3, 1",
+    "-b -c ^d, 3, 1",
+    "-b -c ^d, 2, 1",
+    "-b -c -a, 1, 1"
+  })
+  void forceNewClusterKeepsTheRevisionOnlyIfItIsTheOnlyVoterAndDropsNothing(
+      String changes, int committed, int bumps) throws IOException {
+    bootstrap(4, Raise.COMMITTED);
+    try (WriteAheadLog log = WriteAheadLog.open(disk, DataLayout.WAL).log()) {
+      long index = RAISE;
+      for (String change : changes.split(" ", -1)) {
+        log.append(List.of(new Entry(1, ++index, new Payload.Membership(confChangeOf(change)))));
+      }
+      log.setHardState(new HardState(1, 0, RAISE + committed));
+    }
+
+    recover(Recovery.FORCE_NEW_CLUSTER);
+
+    assertThat(StoredState.revisionAfter(disk, random.split(), timing, entries()))
+        .isEqualTo(1 + bumps * LevelEntries.RECOVERY_BUMP);
+    assertThat(StoredState.apply(disk, random.split(), timing, entries()).conf().voters())
+        .containsExactly(cluster.idOf("a"));
+  }
+
+  private ConfChange confChangeOf(String change) {
+    String name = change.substring(1);
+    if (change.startsWith("-")) {
+      return new ConfChange(ConfChange.Kind.REMOVE, cluster.idOf(name), Bytes.EMPTY);
+    }
+    boolean learner = change.startsWith("+");
+    long id = name.hashCode();
+    return new ConfChange(
+        learner ? ConfChange.Kind.ADD_LEARNER : ConfChange.Kind.ADD_VOTER,
+        id,
+        new ConfigChangeContext(
+                id, List.of("http://%s:2380".formatted(name)), learner, "", false, 0, 0)
+            .encode());
   }
 
   private void bootstrap(int level, Raise raise) throws IOException {

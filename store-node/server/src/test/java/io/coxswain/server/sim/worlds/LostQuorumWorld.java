@@ -65,6 +65,7 @@ final class LostQuorumWorld {
     long applied = left.state().appliedMetadata().index();
     LogModel before = model.log();
     long highest = before.state().keys().revision();
+    Optional<Step> earlier = lastRecoveryIn(before);
     Set<Feature> features = model.inEffect();
     String flag = loseOthers(survivor, left.clusterId());
     cluster.note(survivor.name(), "recovers the quorum with " + flag);
@@ -91,8 +92,10 @@ final class LostQuorumWorld {
     if (keepsAll) {
       assertThat(alone.state().appliedMetadata().index()).isGreaterThan(applied);
       assertThat(model.log().step(applied).reply()).isEqualTo(before.step(applied).reply());
-      requireRevisionAbove(highest, applied);
     }
+    lastRecoveryIn(model.log())
+        .filter(step -> !earlier.map(Step::request).equals(Optional.of(step.request())))
+        .ifPresent(step -> requireRevisionAbove(highest, step, keepsAll));
     assertThat(alone.clusterId() != left.clusterId()).isEqualTo(keepsAll);
     assertThat(alone.memberId()).isEqualTo(left.memberId());
     assertThat(alone.state().appliedMetadata().conf().voters()).containsExactly(alone.memberId());
@@ -100,18 +103,30 @@ final class LostQuorumWorld {
     model.completed(Feature.RECOVERY, features);
   }
 
-  /// The level counts as it was at the recovery, because a new cluster may raise it afterwards.
-  private void requireRevisionAbove(long highest, long applied) {
-    model.log().since(applied).reversed().stream()
+  private static Optional<Step> lastRecoveryIn(LogModel log) {
+    return log.since(0).reversed().stream()
         .filter(step -> step.request() instanceof FeatureLevelChange change && change.getRecovery())
-        .findFirst()
-        .map(Step::state)
-        .filter(state -> state.level() >= LevelEntries.BUMP_LEVEL.number())
-        .ifPresent(state -> {
-          long compacted = state.keys().compacted();
-          assertThat(compacted).as("compacted above all revisions in use").isGreaterThan(highest);
-          cluster.skippedTo(compacted, false);
-        });
+        .findFirst();
+  }
+
+  /// The level counts as it was at the recovery, because a new cluster may raise it afterwards.
+  ///
+  /// @param always whether the revision must be raised even if no write is lost
+  private void requireRevisionAbove(long highest, Step recovery, boolean always) {
+    if (recovery.state().level() < LevelEntries.BUMP_LEVEL.number()) {
+      return;
+    }
+    var keys = recovery.state().keys();
+    if (always
+        || (recovery.request() instanceof FeatureLevelChange change
+            && change.getBumpRevision() > 0)) {
+      assertThat(keys.compacted())
+          .as("compacted above all revisions in use")
+          .isGreaterThan(highest);
+      cluster.skippedTo(keys.compacted(), false);
+    } else {
+      assertThat(keys.revision()).as("a revision that is kept").isGreaterThanOrEqualTo(highest);
+    }
   }
 
   /// Returns a flag that suits the way in which they were lost.
