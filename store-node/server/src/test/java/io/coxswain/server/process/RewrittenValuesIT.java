@@ -19,6 +19,7 @@ import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -59,14 +60,16 @@ class RewrittenValuesIT {
       Metadata goClient = new Metadata();
       goClient.put(RawHeader.CLIENT_API_VERSION, "3.6".getBytes(UTF_8));
 
-      WatchResponse cancelled = joined(member, all, new Metadata());
-      assertThat(cancelled.getEventsCount()).isZero();
-      assertThat(cancelled.getCompactRevision()).isEqualTo(revision + 1);
-      assertThat(cancelled.getCancelReason()).contains("with fragment set");
+      assertThat(eventsPerResponse(member, all, new Metadata())).containsExactly(KEYS);
 
       WatchCreateRequest asking = all.toBuilder().setFragment(true).build();
-      assertThat(joined(member, asking, new Metadata()).getEventsCount()).isEqualTo(KEYS);
-      assertThat(joined(member, all, goClient).getEventsCount()).isEqualTo(KEYS);
+      for (List<Integer> fragments :
+          List.of(
+              eventsPerResponse(member, asking, new Metadata()),
+              eventsPerResponse(member, all, goClient))) {
+        assertThat(fragments).hasSizeGreaterThan(1);
+        assertThat(fragments.stream().mapToInt(Integer::intValue).sum()).isEqualTo(KEYS);
+      }
     }
   }
 
@@ -96,22 +99,24 @@ class RewrittenValuesIT {
     return txn.build();
   }
 
-  /// The first response after the creation of a watch, with its fragments joined.
-  private static WatchResponse joined(
+  /// The sizes of the fragments of the first response after the creation of a watch.
+  private static List<Integer> eventsPerResponse(
       MemberProcess member, WatchCreateRequest watch, Metadata headers) throws Exception {
     var call =
         WatchGrpc.newBlockingV2Stub(member.kv().getChannel())
             .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+            .withMaxInboundMessageSize(Integer.MAX_VALUE)
             .watch();
     try {
       call.write(WatchRequest.newBuilder().setCreateRequest(watch).build());
-      WatchResponse.Builder whole = WatchResponse.newBuilder();
+      assertThat(requireNonNull(call.read()).getCreated()).isTrue();
+      List<Integer> sizes = new ArrayList<>();
       WatchResponse part;
       do {
         part = requireNonNull(call.read());
-        whole.mergeFrom(part);
-      } while (part.getCreated() || part.getFragment());
-      return whole.build();
+        sizes.add(part.getEventsCount());
+      } while (part.getFragment());
+      return sizes;
     } finally {
       call.cancel("done", null);
     }

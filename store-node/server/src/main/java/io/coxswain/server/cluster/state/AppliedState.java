@@ -36,6 +36,7 @@ import io.coxswain.server.storage.mvcc.MvccStore;
 import io.coxswain.server.storage.mvcc.RangeQuery;
 import io.coxswain.server.storage.mvcc.RangeScan;
 import io.coxswain.server.storage.mvcc.ReadCost;
+import io.coxswain.server.storage.mvcc.RevisionScan;
 import io.coxswain.server.storage.mvcc.Scan;
 import io.coxswain.server.storage.mvcc.StoreStats;
 import io.coxswain.server.storage.mvcc.TenantSpace;
@@ -187,6 +188,11 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   @Override
   public ChangeCursor openCursor(long revision) {
     return open.kv.changesFrom(revision);
+  }
+
+  @Override
+  public RevisionScan scanRevision(long revision) {
+    return withState(current -> current.kv.scanRevision(revision));
   }
 
   public KvHashResult hash(long revision) {

@@ -20,14 +20,12 @@ import io.coxswain.server.statemachine.contract.MemberFacts;
 import io.coxswain.server.statemachine.validation.ApiLimits;
 import io.coxswain.server.statemachine.watch.WatchAccount;
 import io.coxswain.server.statemachine.watch.WatchHub;
-import io.coxswain.server.storage.mvcc.KvReads;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 
 /// Implements etcd's `Watch` service.
 final class WatchService extends WatchGrpc.WatchImplBase {
   private final WatchHub watches;
-  private final KvReads kv;
   private final MemberFacts facts;
   private final Access access;
   private final Headers headers;
@@ -40,7 +38,6 @@ final class WatchService extends WatchGrpc.WatchImplBase {
     this.access = access;
     this.keyBytesMax = limits.maxRequestBytes();
     this.watches = backend.watches();
-    this.kv = backend.kv();
     this.facts = backend.facts();
     this.headers = new Headers(backend.facts(), backend.kv());
     this.memory = backend.memory();
@@ -53,7 +50,7 @@ final class WatchService extends WatchGrpc.WatchImplBase {
     UnreadBytes unread = new UnreadBytes(call, memory, clock);
     GrpcWatchOutlet outlet =
         new GrpcWatchOutlet(call, headers, unread, sharedEvents, callerAccount(), access);
-    return new WatchRequestHandler(watches, kv, access, keyBytesMax, outlet, call);
+    return new WatchRequestHandler(watches, access, keyBytesMax, outlet, call);
   }
 
   private WatchAccount callerAccount() {

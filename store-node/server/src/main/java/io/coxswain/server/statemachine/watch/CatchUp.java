@@ -22,7 +22,7 @@ import java.util.SortedMap;
 final class CatchUp {
   static final long BATCH_BYTES_MAX = 1 << 20;
 
-  private static final String DAMAGED =
+  static final String DAMAGED =
       "this member's state store is damaged in the requested history; try another member";
 
   /// The limits of one batch. It ends with the revision that reaches a limit.
@@ -89,12 +89,8 @@ final class CatchUp {
 
   /// Cancels a watcher because a revision that it needs was compacted.
   void cancelCompacted(Watcher watcher, long compactRevision) {
-    table.remove(watcher);
     // As in etcd, the reason is empty, because the compact revision identifies the error.
-    watcher.stream()
-        .send(
-            new WatchOutlet.Notice.Cancelled(
-                watcher.id(), ring.lastRevision(), compactRevision, ""));
+    table.cancel(watcher, ring.lastRevision(), compactRevision, "");
   }
 
   /// Marks the watchers that need only future revisions as synced.
@@ -111,19 +107,18 @@ final class CatchUp {
     if (inRing.isEmpty()) {
       return;
     }
+    Watcher first = inRing.firstEntry().getValue();
+    if (first.unsentPart() != null) {
+      large.sendNext(first, currentRevision);
+      return;
+    }
     List<SharedRevision> batch =
         ring.read(inRing.firstKey().next(), batchLimits().bytes()).stream()
             .filter(revision -> revision.revision() <= currentRevision)
             .toList();
     // The batch is empty if the ring has just evicted the revision. The watchers then catch up from
     // the MVCC history.
-    if (batch.isEmpty()) {
-      return;
-    }
-    Watcher first = inRing.firstEntry().getValue();
-    if (first.unsentPart() != null) {
-      large.sendNextResponse(first, batch.getFirst().asPastChanges(), currentRevision);
-    } else {
+    if (!batch.isEmpty()) {
       deliverBatch(new RevisionBatch(batch, batch.getLast().revision()), inRing, currentRevision);
     }
   }
@@ -141,16 +136,16 @@ final class CatchUp {
     try {
       Watcher first = above.firstEntry().getValue();
       if (first.unsentPart() != null) {
-        large.sendNextResponse(first, past, currentRevision);
+        large.sendNext(first, currentRevision);
         // Move the scan past this revision, so that watchers at later revisions are served between
-        // two fragments of this one.
+        // two steps of this one.
         backlog.scanRevision = from + 1;
         return;
       }
       RevisionBatch batch = readHistory(from, end);
       if (batch.through() < from) {
         large.assignChangesToWatchers(
-            past, from, selectWatchers(above, from, LARGE_BATCH), currentRevision);
+            from, selectWatchers(above, from, LARGE_BATCH), currentRevision);
         backlog.scanRevision = from;
       } else {
         backlog.scanRevision = batch.through() + 1;
@@ -162,29 +157,18 @@ final class CatchUp {
       if (StateStore.Damaged.findIn(failure).isEmpty()) {
         throw failure;
       }
-      for (Watcher watcher : watchersBelow(above, from + 1)) {
-        table.remove(watcher);
-        watcher.stream()
-            .send(new WatchOutlet.Notice.Cancelled(watcher.id(), ring.lastRevision(), 0, DAMAGED));
+      for (Watcher watcher : selectWatchers(above, from, batchLimits())) {
+        table.cancel(watcher, ring.lastRevision(), 0, DAMAGED);
       }
     }
   }
 
+  /// Spares the watchers in the middle of a large revision, which they have pinned.
   private void cancelAllCompacted(Backlog backlog, long compactRevision) {
-    for (Watcher watcher : watchersBelow(backlog.watchersFrom(0), compactRevision)) {
+    for (Watcher watcher :
+        selectWatchers(backlog.watchersFrom(0), compactRevision - 1, batchLimits())) {
       cancelCompacted(watcher, compactRevision);
     }
-  }
-
-  /// Returns the watchers whose next revision is below `revision`, up to the limit for one step.
-  /// Unlike [#selectWatchers], it includes watchers that have received only part of a large
-  /// revision.
-  private List<Watcher> watchersBelow(
-      SortedMap<Backlog.WatcherPosition, Watcher> watchers, long revision) {
-    return watchers.values().stream()
-        .takeWhile(watcher -> watcher.state().next() < revision)
-        .limit(batchLimits().watchers())
-        .toList();
   }
 
   /// Reads one batch from the history. It stops before a large revision, so it is empty if revision
@@ -251,13 +235,14 @@ final class CatchUp {
         .forEach(last -> large.takeOver(last, incomplete));
   }
 
-  /// Adds a batch's events to the matching watchers. Stops early if there are too many events or
-  /// their previous values are too large.
+  /// Adds a batch's events to the matching watchers. Stops early if there are too many events, or
+  /// their previous values are too large or unavailable.
   ///
   /// @return the last revision that was processed
   private long collectEvents(WatcherGroup interests, RevisionBatch batch) {
     long previousBytes = 0;
     long[] events = {0};
+    boolean[] incomplete = {false};
     for (SharedRevision revision : batch.revisions()) {
       for (int i = 0; i < revision.size(); i++) {
         int position = i;
@@ -266,11 +251,13 @@ final class CatchUp {
             watcher -> {
               watcher.collectEvent(revision, position);
               events[0]++;
+              incomplete[0] |= watcher.lacksPreviousValues();
             });
       }
       previousBytes += revision.previousValueBytes();
       revision.dropPreviousValues();
-      if (previousBytes >= SharedRevision.PREVIOUS_BYTES_MAX
+      if (incomplete[0]
+          || previousBytes >= SharedRevision.PREVIOUS_BYTES_MAX
           || events[0] >= batchLimits().events()) {
         return revision.revision();
       }

@@ -61,15 +61,24 @@ final class Delivery {
   ///
   /// @param moreFragments whether another fragment follows
   void sendPart(Watcher watcher, long revision, List<Event> events, boolean moreFragments) {
-    watcher.stream()
-        .send(new WatchOutlet.Notice.Events(watcher.id(), revision, events, moreFragments));
+    // A compaction removes a put that its own revision deletes, which can leave no event.
+    if (!events.isEmpty()) {
+      watcher.stream()
+          .send(new WatchOutlet.Notice.Events(watcher.id(), revision, events, moreFragments));
+      recordSent(watcher, events);
+    }
+  }
+
+  /// Like [#sendPart], for the next piece of one response.
+  void sendPiece(
+      Watcher watcher, WatchOutlet.PiecewiseResponse response, List<Event> events, boolean last) {
+    response.send(events, last);
+    recordSent(watcher, events);
+  }
+
+  private void recordSent(Watcher watcher, List<Event> events) {
     watcher.markEventsSent(events);
     sentEvents.add(events.size());
-    if (moreFragments) {
-      watcher.stream().reserveForFragments(watcher);
-    } else {
-      watcher.stream().releaseReservation(watcher);
-    }
   }
 
   private void sendInFragments(Watcher watcher, long revision, List<Event> events) {

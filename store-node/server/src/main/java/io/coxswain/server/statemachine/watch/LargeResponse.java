@@ -5,70 +5,51 @@ import io.coxswain.server.storage.mvcc.Change;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Collects the events of one response of [LargeRevisions], within a size limit.
+/// Collects the events of one step of [LargeRevisions], within a size limit.
 final class LargeResponse {
-  private enum Kind {
-    /// The limit applies to the events, and the rest follows in further fragments.
-    FRAGMENT,
-
-    /// The limit applies to the values, and the rest follows in fragments.
-    WHOLE_IF_IT_FITS,
-
-    /// The limit applies to the values, and further previous values are omitted.
-    WHOLE
-  }
-
-  private final Kind kind;
+  private final boolean countsOnlyValues;
   private final List<Event> events = new ArrayList<>();
   private long bytesLeft;
   private long previousBytes;
-  private boolean omitsPreviousValues;
 
-  private LargeResponse(Kind kind, long bytesMax) {
-    this.kind = kind;
+  private LargeResponse(boolean countsOnlyValues, long bytesMax) {
+    this.countsOnlyValues = countsOnlyValues;
     this.bytesLeft = bytesMax;
   }
 
-  static LargeResponse fragment(long bytesMax) {
-    return new LargeResponse(Kind.FRAGMENT, bytesMax);
+  /// Returns a response for a fragment or a piece. It takes at least one event.
+  static LargeResponse partial(long bytesMax) {
+    return new LargeResponse(false, bytesMax);
   }
 
   /// Returns a response for changes that are known to fit in memory without their previous values.
   ///
   /// @param valueBytesMax the limit on the new and previous values together
-  /// @param joinsFragments whether the response may become a first fragment
-  static LargeResponse whole(long valueBytesMax, boolean joinsFragments) {
-    return new LargeResponse(joinsFragments ? Kind.WHOLE_IF_IT_FITS : Kind.WHOLE, valueBytesMax);
+  static LargeResponse whole(long valueBytesMax) {
+    return new LargeResponse(true, valueBytesMax);
   }
 
-  /// Adds the change's event, or returns false if it belongs in the next fragment.
+  /// Adds the change's event, or returns false if the response is full.
   boolean tryAdd(Change change, boolean withPrevious) {
     // Large new values never displace the previous values that a shared revision would carry.
-    boolean full = bytesLeft < 0 && previousBytes >= SharedRevision.PREVIOUS_BYTES_MAX;
-    if (full && kind == Kind.WHOLE_IF_IT_FITS) {
+    if (countsOnlyValues && bytesLeft < 0 && previousBytes >= SharedRevision.PREVIOUS_BYTES_MAX) {
       return false;
     }
-    boolean omits = full && kind == Kind.WHOLE && withPrevious && !change.createsKey();
-    Event event = SharedRevision.eventOf(change, withPrevious && !omits);
+    Event event = change.toEvent(withPrevious);
     int previous = event.getPrevKv().getSerializedSize();
     bytesLeft -=
-        kind == Kind.FRAGMENT
-            ? event.getSerializedSize() + SharedRevision.OVERHEAD_BYTES
-            : event.getKv().getValue().size() + previous;
-    if (kind == Kind.FRAGMENT && bytesLeft < 0 && !events.isEmpty()) {
+        countsOnlyValues
+            ? event.getKv().getValue().size() + previous
+            : event.getSerializedSize() + SharedRevision.OVERHEAD_BYTES;
+    if (!countsOnlyValues && bytesLeft < 0 && !events.isEmpty()) {
       return false;
     }
     previousBytes += previous;
-    omitsPreviousValues |= omits;
     events.add(event);
     return true;
   }
 
   List<Event> events() {
     return events;
-  }
-
-  boolean omitsPreviousValues() {
-    return omitsPreviousValues;
   }
 }

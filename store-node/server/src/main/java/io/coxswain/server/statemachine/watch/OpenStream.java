@@ -59,8 +59,8 @@ final class OpenStream implements WatchStream {
   private boolean progressScheduled;
   private long progressDueNanos;
 
-  /// The watcher whose fragments are being sent, or null. Clients join consecutive fragments, so no
-  /// other response may come between them.
+  /// The watcher whose fragments or pieces are being sent, or null. No other response may come
+  /// between them.
   private @Nullable Watcher reservedFor;
 
   /// Cancellations of other watchers, held back while the stream is reserved. At most one per
@@ -88,6 +88,11 @@ final class OpenStream implements WatchStream {
   @Override
   public void create(long watchId, WatchSpec spec) {
     submit(new WatchCommand.Create(watchId, spec));
+  }
+
+  @Override
+  public void reject(String reason) {
+    submit(new WatchCommand.Reject(reason));
   }
 
   @Override
@@ -205,15 +210,19 @@ final class OpenStream implements WatchStream {
     }
   }
 
-  /// Reserves the stream for one watcher's fragments until [#releaseReservation] is called.
-  void reserveForFragments(Watcher watcher) {
+  /// Reserves the stream for one watcher until [#releaseReservation] is called.
+  void reserveFor(Watcher watcher) {
     reservedFor = watcher;
+  }
+
+  boolean isReservedFor(Watcher watcher) {
+    return watcher.equals(reservedFor);
   }
 
   /// Ends the watcher's reservation of the stream, if it has one, and sends the postponed
   /// responses.
   void releaseReservation(Watcher watcher) {
-    if (watcher.equals(reservedFor)) {
+    if (isReservedFor(watcher)) {
       reservedFor = null;
       postponed.forEach(outlet::send);
       postponed.clear();
@@ -235,6 +244,10 @@ final class OpenStream implements WatchStream {
 
   boolean joinsFragments() {
     return outlet.joinsFragments();
+  }
+
+  Optional<WatchOutlet.PiecewiseResponse> newPiecewiseResponse(long watchId, long revision) {
+    return outlet.newPiecewiseResponse(watchId, revision);
   }
 
   long unreadBytes() {

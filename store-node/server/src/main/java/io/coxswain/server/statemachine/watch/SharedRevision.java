@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.coxswain.api.mvcc.Event;
 import io.coxswain.server.base.world.StateStore;
 import io.coxswain.server.storage.mvcc.Change;
-import io.coxswain.server.storage.mvcc.ChangeCursor;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
@@ -65,12 +64,12 @@ final class SharedRevision {
     return changes.get(position).isDelete();
   }
 
-  /// Whether [#eventAt] can return the event with its previous value, within [#PREVIOUS_BYTES_MAX].
-  /// Only the watch lane may call it.
+  /// Whether [#eventAt] returns the event with any previous value that it has. It does not beyond
+  /// [#PREVIOUS_BYTES_MAX], or if the value is compacted or damaged. Only the watch lane may call it.
   boolean canSharePreviousValueAt(int position) {
-    return previousBytes < PREVIOUS_BYTES_MAX
-        || withPrevious[position] != null
-        || changes.get(position).createsKey();
+    return changes.get(position).createsKey()
+        || ((previousBytes < PREVIOUS_BYTES_MAX || withPrevious[position] != null)
+            && eventAt(position, true).hasPrevKv());
   }
 
   /// Returns the cached event at a position, with `prev_kv` if `withPrevious` is true. Only the watch
@@ -86,8 +85,8 @@ final class SharedRevision {
     return event;
   }
 
-  /// Converts a change to an event. A damaged previous value is omitted, as if it were compacted.
-  static Event eventOf(Change change, boolean withPrevious) {
+  /// Omits a damaged previous value. [LargeRevisions] then cancels the watchers that need it.
+  private static Event eventOf(Change change, boolean withPrevious) {
     try {
       return change.toEvent(withPrevious);
     } catch (UncheckedIOException failure) {
@@ -98,25 +97,8 @@ final class SharedRevision {
     }
   }
 
-  /// Returns the changes as a source that holds only this revision.
-  PastChanges asPastChanges() {
-    return _ ->
-        new ChangeCursor() {
-          private int position = -1;
-
-          @Override
-          public boolean next() {
-            return ++position < changes.size();
-          }
-
-          @Override
-          public Change change() {
-            return changes.get(position);
-          }
-
-          @Override
-          public void close() {}
-        };
+  List<Change> changes() {
+    return changes;
   }
 
   /// Returns the size of the previous values in the cached events. Only the watch lane may call it.

@@ -21,6 +21,8 @@ sealed interface WatchCommand {
     }
   }
 
+  record Reject(String reason) implements WatchCommand {}
+
   record Cancel(long watchId) implements WatchCommand {}
 
   record Progress() implements WatchCommand {}

@@ -132,7 +132,8 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     // Set the threshold for a large revision to at least twice the fragment size, so that the
     // values of a single request never make a revision large.
     long wholeBytesMax = Math.max(memory.plan().watchBytes(), 2 * settings.fragmentBytesMax());
-    this.large = new LargeRevisions(table, delivery, wholeBytesMax, settings.fragmentBytesMax());
+    var limits = new LargeRevisions.Limits(wholeBytesMax, settings.fragmentBytesMax());
+    this.large = new LargeRevisions(table, delivery, past, reads, clock, limits);
     this.catchUp = new CatchUp(table, delivery, ring, reads, past, large, pacing);
     this.progress = new ProgressNotices(clock, settings.progressIntervalNanos());
     this.newestKeys = new NewestKeys(ring, past);
@@ -212,7 +213,8 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   @Override
   public long nextDeadlineNanos() {
     return earlierDeadline(
-        retryNanos, earlierDeadline(progress.nextDueNanos(), budget.nextDueNanos()));
+        earlierDeadline(retryNanos, large.nextDueNanos()),
+        earlierDeadline(progress.nextDueNanos(), budget.nextDueNanos()));
   }
 
   private static long earlierDeadline(long one, long other) {
@@ -227,6 +229,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     }
     progress.sendDueNotifications(deliveredRevision);
     budget.abortStalledStreams();
+    large.abortStalledStreams();
     budget.admitWaitingStreams().forEach(OpenStream::onReady);
   }
 
@@ -363,6 +366,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     switch (command) {
       case WatchCommand.Create(long watchId, WatchStream.WatchSpec spec) ->
           createWatcher(stream, watchId, spec);
+      case WatchCommand.Reject(String reason) -> rejectCreate(stream, ring.lastRevision(), reason);
       case WatchCommand.Cancel(long watchId) -> cancelWatcher(stream, watchId, "");
       case WatchCommand.Progress _ -> progress.requestProgress(stream);
       case WatchCommand.Finish(var rule, long compactedElsewhere, var closed) -> {
@@ -402,7 +406,9 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
             ? ResumePoint.forStartRevision(spec.startRevision())
             : ResumePoint.forCreationAt(
                 now, newestKeys.mayOverlap(now, KeyRange.of(spec.key(), spec.rangeEnd())));
-    Watcher watcher = new Watcher(id, numbers.incrementAndGet(), stream, spec, state, resumePoint);
+    long compacted = reads.compactedRevision();
+    Watcher watcher =
+        new Watcher(id, numbers.incrementAndGet(), stream, spec, state, resumePoint, compacted);
     Optional<String> rejection =
         table.tryAdd(watcher, () -> cancelWatcher(stream, id, WireError.TOO_MANY_REQUESTS.text()));
     if (rejection.isPresent()) {
@@ -411,8 +417,8 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     }
     progress.onWatcherAdded(watcher);
     stream.send(new WatchOutlet.Notice.Created(id, now));
-    if (next < reads.compactedRevision()) {
-      catchUp.cancelCompacted(watcher, reads.compactedRevision());
+    if (next < compacted) {
+      catchUp.cancelCompacted(watcher, compacted);
     }
   }
 
@@ -425,8 +431,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   private void cancelWatcher(OpenStream stream, long watchId, String reason) {
     Watcher watcher = stream.watchers().get(watchId);
     if (watcher != null) {
-      table.remove(watcher);
-      stream.send(new WatchOutlet.Notice.Cancelled(watchId, ring.lastRevision(), 0, reason));
+      table.cancel(watcher, ring.lastRevision(), 0, reason);
     }
   }
 }

@@ -31,6 +31,12 @@ public interface WatchOutlet {
     return false;
   }
 
+  /// Prepares an `Events` response that is too large for memory. Empty if the outlet can send only
+  /// whole responses.
+  default Optional<PiecewiseResponse> newPiecewiseResponse(long watchId, long revision) {
+    return Optional.empty();
+  }
+
   default WatchAccount account() {
     return () -> Holder.INTERNAL;
   }
@@ -56,6 +62,17 @@ public interface WatchOutlet {
   /// Returns the client's address for display, or the empty string if it has none.
   default String clientAddress() {
     return "";
+  }
+
+  /// One response that is written in pieces, of which only one is in memory at a time. All events
+  /// are first passed to [#tryReserve], and then to [#send]. A notice between two pieces aborts the
+  /// stream.
+  interface PiecewiseResponse {
+    /// Adds events to the response's length. Returns false if one message cannot be that long.
+    boolean tryReserve(List<Event> events);
+
+    /// Sends the next events, of which there is at least one. The rules of [WatchOutlet#send] apply.
+    void send(List<Event> events, boolean last);
   }
 
   /// A response on a watch stream. `revision` goes into its header. For events and progress, all

@@ -14,6 +14,10 @@ public interface WatchStream extends AutoCloseable {
   ///     stream
   void create(long watchId, WatchSpec spec);
 
+  /// Answers an invalid create request: the outlet receives `Cancelled` with the ID `REFUSED`, in
+  /// the order of the commands, and never in the middle of another response.
+  void reject(String reason);
+
   /// Cancels a watcher, after which the outlet receives `Cancelled`. As in etcd, an unknown ID is
   /// ignored.
   void cancel(long watchId);

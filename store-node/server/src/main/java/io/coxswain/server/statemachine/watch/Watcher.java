@@ -17,6 +17,7 @@ final class Watcher {
   private final WatchStream.WatchSpec spec;
   private final KeyRange keyRange;
   private final ResumePoint resumePoint;
+  private final boolean startsAtCompaction;
   private WatcherState state;
 
   /// The events collected in this step and not yet sent. Empty between steps.
@@ -28,19 +29,22 @@ final class Watcher {
   private boolean lacksPreviousValues;
 
   /// The watcher's unsent part of a large revision, or null.
-  private LargeRevisions.@Nullable Part unsent;
+  private @Nullable UnsentPart unsent;
 
   /// Whether events were sent since the last periodic progress notice.
   private boolean eventsSent;
 
   /// @param number identifies the watcher across all streams, and is never reused
+  /// @param compactedRevision the store's compacted revision at the watcher's creation
   Watcher(
       long id,
       long number,
       OpenStream stream,
       WatchStream.WatchSpec spec,
       WatcherState state,
-      ResumePoint resumePoint) {
+      ResumePoint resumePoint,
+      long compactedRevision) {
+    this.startsAtCompaction = spec.startRevision() == compactedRevision;
     this.resumePoint = resumePoint;
     this.id = id;
     this.number = number;
@@ -92,12 +96,26 @@ final class Watcher {
     return delete ? !spec.noDelete() : !spec.noPut();
   }
 
-  LargeRevisions.@Nullable Part unsentPart() {
+  /// Whether its events of a revision must carry `prev_kv`. As in etcd, those of a start revision that
+  /// was the compacted one need not.
+  boolean needsPreviousValuesOf(long revision) {
+    return spec.prevKv() && !(startsAtCompaction && revision == spec.startRevision());
+  }
+
+  @Nullable UnsentPart unsentPart() {
     return unsent;
   }
 
-  void setUnsentPart(LargeRevisions.@Nullable Part part) {
+  void beginPart(UnsentPart part) {
     unsent = part;
+  }
+
+  /// Releases its part of a large revision, if it has one.
+  void endPart() {
+    if (unsent != null) {
+      unsent.close();
+      unsent = null;
+    }
   }
 
   /// Records that events were sent, which suppresses the next periodic progress notification.
@@ -120,9 +138,14 @@ final class Watcher {
     if (first) {
       firstPendingRevision = revision.revision();
     }
-    lacksPreviousValues |= spec.prevKv() && !revision.canSharePreviousValueAt(position);
+    lacksPreviousValues =
+        lacksPreviousValues || (spec.prevKv() && !revision.canSharePreviousValueAt(position));
     pending.add(revision.eventAt(position, spec.prevKv() && !lacksPreviousValues));
     return first;
+  }
+
+  boolean lacksPreviousValues() {
+    return lacksPreviousValues;
   }
 
   /// Drops the pending events of the last collected revision if one lacks its previous value.

@@ -120,8 +120,16 @@ final class WatcherTable {
     users.remove(watcher.stream().holder());
     memory.release(Share.WATCHES, watcher.memoryBytes());
     watcher.stream().watchers().remove(watcher.id());
+    watcher.endPart();
     watcher.stream().releaseReservation(watcher);
     removeFromIndex(watcher);
+  }
+
+  /// Removes a watcher and tells its client; see [WatchOutlet.Notice.Cancelled].
+  void cancel(Watcher watcher, long revision, long compactRevision, String reason) {
+    remove(watcher);
+    watcher.stream()
+        .send(new WatchOutlet.Notice.Cancelled(watcher.id(), revision, compactRevision, reason));
   }
 
   void changeState(Watcher watcher, WatcherState state) {

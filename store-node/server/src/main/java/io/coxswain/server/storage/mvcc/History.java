@@ -98,19 +98,33 @@ final class History {
     if (previous.equals(Revision.NONE) || main - 1 < compacted.getAsLong()) {
       return Optional.empty();
     }
-    return previous.main() == main ? valueAt(key, main - 1) : Optional.ofNullable(find(previous));
+    if (previous.main() != main) {
+      return Optional.ofNullable(find(previous));
+    }
+    try (StateStore.View view = store.view()) {
+      return valueAt(view, key, main - 1);
+    }
+  }
+
+  /// Like [#previousKeyValue], but reads from a view in which `main - 1` is not compacted.
+  Optional<KeyValue> previousKeyValueIn(
+      StateStore.View view, ByteString key, long main, Revision previous) {
+    if (previous.equals(Revision.NONE)) {
+      return Optional.empty();
+    }
+    return previous.main() == main
+        ? valueAt(view, key, main - 1)
+        : Optional.of(readForScan(view, previous));
   }
 
   /// Looks up a key's value at a revision in the key index. This is needed if one transaction
   /// deleted the key and put it again, because the record of a put that follows a deletion does not
   /// point to a previous record.
-  private Optional<KeyValue> valueAt(ByteString key, long main) {
-    try (StateStore.View view = store.view()) {
-      List<KeysAtRevision.Row> rows =
-          new KeysAtRevision.OfIndex(view, main)
-              .nextBatch(KeyRange.of(key, ByteString.EMPTY), _ -> true);
-      return rows.stream().findFirst().map(row -> read(view, row.meta().modRevision()));
-    }
+  private Optional<KeyValue> valueAt(StateStore.View view, ByteString key, long main) {
+    List<KeysAtRevision.Row> rows =
+        new KeysAtRevision.OfIndex(view, main)
+            .nextBatch(KeyRange.of(key, ByteString.EMPTY), _ -> true);
+    return rows.stream().findFirst().map(row -> read(view, row.meta().modRevision()));
   }
 
   /// Returns the total size of all replaced records and tombstones as of revision `main`, which

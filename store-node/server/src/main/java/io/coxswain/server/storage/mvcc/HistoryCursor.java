@@ -13,16 +13,22 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads changes back from the `HISTORY` family.
 final class HistoryCursor implements ChangeCursor {
-  private final History history;
-  private final StateStore.View view;
+  /// Finds the key-value that a change at revision `main` replaced.
+  interface PreviousValues {
+    Optional<KeyValue> find(ByteString key, long main, Revision previous);
+  }
+
+  private final PreviousValues previousValues;
+  private final Runnable release;
   private final Cursor cursor;
   private @Nullable Change change;
 
-  /// @param view closed together with this cursor
   /// @param to the last main revision to return
-  HistoryCursor(History history, StateStore.View view, long from, long to) {
-    this.history = history;
-    this.view = view;
+  /// @param release called when this cursor is closed
+  HistoryCursor(
+      PreviousValues previousValues, StateStore.View view, long from, long to, Runnable release) {
+    this.previousValues = previousValues;
+    this.release = release;
     this.cursor =
         view.scan(
             Family.HISTORY,
@@ -72,7 +78,7 @@ final class HistoryCursor implements ChangeCursor {
   @Override
   public void close() {
     cursor.close();
-    view.close();
+    release.run();
   }
 
   private Change toChange(HistoryRecord record) {
@@ -86,11 +92,8 @@ final class HistoryCursor implements ChangeCursor {
     // Copy these to locals, so that the lambda retains neither this cursor nor the record, which
     // holds a second copy of the value.
     Revision previous = record.previousRevision();
-    History source = history;
+    PreviousValues source = previousValues;
     return new Change(
-        at.revision(),
-        at.tombstone(),
-        keyValue,
-        () -> source.previousKeyValue(key, main, previous));
+        at.revision(), at.tombstone(), keyValue, () -> source.find(key, main, previous));
   }
 }

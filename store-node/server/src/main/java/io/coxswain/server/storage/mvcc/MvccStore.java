@@ -312,11 +312,35 @@ public final class MvccStore implements KvReads, KvWrites {
     StateStore.View view = store.view();
     try {
       requireNotCompacted(Math.max(1, fromRevision), published);
-      return new HistoryCursor(history, view, Math.max(0, fromRevision), now.revision());
+      return new HistoryCursor(
+          history::previousKeyValue, view, Math.max(0, fromRevision), now.revision(), view::close);
     } catch (RuntimeException e) {
       view.close();
       throw e;
     }
+  }
+
+  /// Opens a scan of one revision, for a watcher that is sent its events in several steps.
+  ///
+  /// @throws RevisionCompacted if it is below the compacted revision
+  public RevisionScan scanRevision(long revision) {
+    StateStore.View view = store.view();
+    // Read this after the view is taken, so that the view holds whatever is not compacted by now.
+    long compacted = published.compacted();
+    if (revision < compacted) {
+      view.close();
+      throw new RevisionCompacted(revision, compacted);
+    }
+    boolean hasPrevious = revision > compacted;
+    HistoryCursor.PreviousValues values =
+        (key, main, previous) ->
+            hasPrevious ? history.previousKeyValueIn(view, key, main, previous) : Optional.empty();
+    return scans.add(
+        new RevisionScan(
+            revision,
+            hasPrevious,
+            from -> new HistoryCursor(values, view, from, from, () -> {}),
+            view::close));
   }
 
   /// Computes HashKV by reading the whole history up to a revision.

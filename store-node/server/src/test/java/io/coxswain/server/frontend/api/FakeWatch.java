@@ -34,6 +34,12 @@ public final class FakeWatch implements WatchStream {
   }
 
   @Override
+  public void reject(String reason) {
+    outlet.send(
+        new WatchOutlet.Notice.Cancelled(WatchOutlet.Notice.Cancelled.REFUSED, 1, 0, reason));
+  }
+
+  @Override
   public void cancel(long watchId) {
     cancelled.add(watchId);
     outlet.send(new WatchOutlet.Notice.Cancelled(watchId, 1, 0, ""));

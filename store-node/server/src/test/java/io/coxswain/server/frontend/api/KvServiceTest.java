@@ -331,14 +331,15 @@ class KvServiceTest {
   }
 
   @Test
-  void aStreamedRangeThatIsTooLargeToSortComesInKeyOrder() {
-    server.member.put("a", "z".repeat(50_000));
-    server.member.put("b", "y".repeat(50_000));
+  void aStreamedRangeThatIsTooLargeToSortFailsAndFreesItsMemory() {
+    for (String key : List.of("a", "b", "c", "d")) {
+      server.member.put(key, "v".repeat(1 << 20));
+    }
     Caught<RangeRequest, RangeStreamResponse> answer = Caught.all();
     kv.rangeStream(everything().setSortTarget(RangeRequest.SortTarget.VALUE).build(), answer);
-    assertThat(answer.only().getRangeResponse().getKvsList())
-        .extracting(found -> found.getKey().toStringUtf8())
-        .containsExactly("a", "b");
+    assertThat(answer.messages).isEmpty();
+    assertThat(answer.failure().getDescription()).contains("too many keys to sort");
+    assertThat(server.member.memory.used(Share.ANSWERS)).isZero();
   }
 
   @Test

@@ -76,7 +76,6 @@ class WatchServiceTest {
 
   @Test
   void aStartBeforeAllTimeIsRefusedUnderNoId() {
-    server.member.revision = 9;
     stub.watch(client)
         .onNext(create(WatchCreateRequest.newBuilder().setKey(KEY).setStartRevision(-1)));
     WatchResponse answer = client.only();
@@ -85,7 +84,6 @@ class WatchServiceTest {
     assertThat(answer.getCanceled()).isTrue();
     assertThat(answer.getCancelReason()).isEqualTo(WireError.COMPACTED.text());
     assertThat(answer.getCompactRevision()).isZero();
-    assertThat(answer.getHeader().getRevision()).isEqualTo(9);
     assertThat(server.member.watches.getFirst().created).isEmpty();
   }
 

@@ -18,6 +18,7 @@ import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -140,6 +141,29 @@ class LargeEventsTest {
     client.watch.outlet.abort();
     client.awaitEnd();
     assertThat(server.member.memory.used(Share.WATCHES)).isZero();
+  }
+
+  @Test
+  void aNoticeInTheMiddleOfAResponseResetsTheStream() throws Exception {
+    Client client = new Client();
+    var response = client.watch.outlet.newPiecewiseResponse(0, 6).orElseThrow();
+    assertThat(response.tryReserve(List.of(small, small))).isTrue();
+    client.call.request(Integer.MAX_VALUE);
+
+    response.send(List.of(small), false);
+    client.watch.outlet.send(new Notice.Cancelled(0, 6, 0, "evicted"));
+
+    client.awaitEnd();
+    assertThat(client.messages).isEmpty();
+    assertThat(server.member.memory.used(Share.WATCHES)).isZero();
+  }
+
+  @Test
+  void aResponseCannotExceedOneMessage() throws Exception {
+    var response = new Client().watch.outlet.newPiecewiseResponse(0, 6).orElseThrow();
+
+    assertThat(response.tryReserve(Collections.nCopies(2047, large))).isTrue();
+    assertThat(response.tryReserve(List.of(large))).isFalse();
   }
 
   /// Reads that its watch was created, and the rest when it is told to.

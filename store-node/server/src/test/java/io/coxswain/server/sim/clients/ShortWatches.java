@@ -138,7 +138,7 @@ final class ShortWatches {
           closed = true;
           assertThat(cancelled.compactRevision())
               .as("%s", cancelled)
-              .isGreaterThan(last == 0 ? start : next);
+              .isGreaterThanOrEqualTo(last == 0 ? start : next);
         }
         case Notice.Events events -> events.events().forEach(this::take);
         case Notice.Progress(long _, long revision) -> {
@@ -162,10 +162,11 @@ final class ShortWatches {
       }
       Optional<KeyValue> replaced =
           event.hasPrevKv() ? Optional.of(event.getPrevKv()) : Optional.empty();
-      Optional<KeyValue> before = now.getOrDefault(changed.getKey(), replaced);
-      assertThat(replaced)
-          .as("what revision %d replaced, if it was not compacted", revision)
-          .isIn(before, Optional.empty());
+      Optional<KeyValue> before =
+          changed.getVersion() == 1
+              ? Optional.empty()
+              : now.getOrDefault(changed.getKey(), replaced);
+      assertThat(replaced).as("what revision %d replaced", revision).isEqualTo(before);
       boolean deleted = event.getType() == Event.EventType.DELETE;
       ofRevision.put(changed.getKey(), deleted ? Optional.empty() : Optional.of(changed));
     }

@@ -144,7 +144,7 @@ final class CheckedWatch implements SimulatedCall.Receiver {
     if (response.getCompactRevision() > 0) {
       assertThat(response.getCompactRevision())
           .as("the compacted revision that ends a watch")
-          .isGreaterThan(through + 1)
+          .isGreaterThan(request.getPrevKv() ? through : through + 1)
           .isLessThanOrEqualTo(log.state().keys().compacted());
     } else if (reason.isEmpty()) {
       assertThat(cancellation.hasCancelRequest()).as("the client has cancelled the watch").isTrue();
@@ -202,13 +202,14 @@ final class CheckedWatch implements SimulatedCall.Receiver {
         && !request.getFiltersList().contains(excluding);
   }
 
-  /// The previous value is that of the revision before, also if the key changes twice. It may be missing once it is compacted.
+  /// The previous value is that of the revision before, also if the key changes twice. It may be missing only at a compacted start revision.
   private boolean matches(Event received, Event change, KeyModel keys) {
     long revision = change.getKv().getModRevision();
     Event.Builder expected = change.toBuilder().clearPrevKv();
     if (request.getPrevKv()
         && change.hasPrevKv()
-        && (received.hasPrevKv() || revision > keys.compacted())) {
+        && (received.hasPrevKv()
+            || revision > Math.min(keys.compacted(), request.getStartRevision()))) {
       keys.history()
           .range(change.getKv().getKey(), ByteString.EMPTY, revision - 1)
           .forEach(expected::setPrevKv);

@@ -3,14 +3,16 @@ package io.coxswain.server.statemachine.watch;
 import static io.coxswain.server.statemachine.watch.WatchWorld.key;
 import static io.coxswain.server.statemachine.watch.WatchWorld.range;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 import io.coxswain.server.statemachine.watch.WatchOutlet.Notice;
+import io.coxswain.server.storage.mvcc.RevisionScan;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Revision 3 is larger than the memory for watchers, and has a small revision on each side.
 class LargeRevisionsTest {
@@ -98,37 +100,98 @@ class LargeRevisionsTest {
     }
   }
 
-  @Test
-  void aCompactionBetweenFragmentsCancelsTheWatcherAndFreesTheStream() {
-    client.takeOnly(5);
-    stream.create(1, range("k", "l", 3));
-    world.settle();
-    world.compact(4);
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aRejectionWaitsForTheEndOfTheResponse(boolean joinsFragments) {
+    RecordingOutlet slow = joinsFragments ? client : new RecordingOutlet();
+    WatchStream its = stalledInTheLargeRevision(slow);
 
-    client.takeOnly(Integer.MAX_VALUE);
-    stream.onReady();
-    stream.create(2, key("other", 4));
-    world.settle();
+    its.reject("invalid");
+    for (int read = 0; read < KEYS.size() + 3; read++) {
+      slow.takeOnly(1);
+      its.onReady();
+      world.settle();
+    }
 
-    assertThat(client.heard()).contains(new Notice.Cancelled(1, 4, 4, ""));
-    assertThat(client.eventsOf(2)).containsExactly("4 other");
+    assertThat(slow.heard())
+        .map(notice ->
+            notice instanceof Notice.Events events ? "events " + events.revision() : notice + "")
+        .containsSubsequence("events 3", new Notice.Cancelled(-1, 4, 0, "invalid") + "")
+        .doesNotContainSubsequence(new Notice.Cancelled(-1, 4, 0, "invalid") + "", "events 3");
   }
 
   @Test
-  void aClientThatMayNotJoinFragmentsGetsARevisionWholeOrIsCancelledBeforeIt() {
+  void aClientThatDoesNotJoinFragmentsGetsTheRevisionInOneResponse() {
     RecordingOutlet other = new RecordingOutlet();
     WatchStream its = world.open(other);
     its.create(1, range("k", "l", 2));
     its.create(2, range("k20", "k22", 2));
     world.settle();
 
-    assertThat(other.eventsOf(1)).containsExactly("2 k10");
+    assertThat(other.eventsOf(1)).isEqualTo(allEvents());
     assertThat(other.eventsOf(2)).containsExactly("3 k20", "3 k21");
-    assertThat(other.heard())
-        .filteredOn(Notice.Cancelled.class::isInstance)
-        .map(Notice.Cancelled.class::cast)
-        .extracting(Notice.Cancelled::watchId, Notice.Cancelled::compactRevision)
-        .containsExactly(tuple(1L, 4L));
+    assertThat(other.heard()).noneMatch(one -> one instanceof Notice.Events e && e.fragment());
+    assertThat(world.kv.openScans()).isEmpty();
+  }
+
+  @Test
+  void aRevisionThatNoMessageCanHoldCancelsTheWatcherBeforeIt() {
+    RecordingOutlet other = new RecordingOutlet();
+    other.eventsPerMessageMax = KEYS.size() - 1;
+    world.open(other).create(1, range("k", "l", 2));
+    world.settle();
+
+    assertThat(other.eventsOf(1)).containsExactly("2 k10");
+    assertThat(other.heard().getLast())
+        .isInstanceOfSatisfying(
+            Notice.Cancelled.class, last -> assertThat(last.compactRevision()).isEqualTo(4));
+    assertThat(world.kv.openScans()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aClientThatStopsReadingCannotPinACompactedRevisionForLong(boolean joinsFragments) {
+    RecordingOutlet slow = joinsFragments ? client : new RecordingOutlet();
+    WatchStream its = stalledInTheLargeRevision(slow);
+    slow.unreadNanos = Long.MAX_VALUE;
+    world.passSeconds(1);
+    world.compact(3);
+    slow.unreadNanos = LargeRevisions.STALL_NANOS_MAX;
+    world.passSeconds(1);
+
+    slow.unreadNanos++;
+    slow.expectsAbort = true;
+    world.passSeconds(1);
+    assertThat(slow.aborted).isTrue();
+    its.close();
+    world.settle();
+
+    assertThat(world.kv.openScans()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSnapshotInTheMiddleOfTheRevisionEndsTheStream(boolean joinsFragments) {
+    RecordingOutlet slow = joinsFragments ? client : new RecordingOutlet();
+    WatchStream its = stalledInTheLargeRevision(slow);
+
+    world.kv.openScans().forEach(RevisionScan::close);
+    slow.expectsAbort = true;
+    slow.takeOnly(Integer.MAX_VALUE);
+    its.onReady();
+    world.restarted();
+
+    assertThat(slow.aborted).isTrue();
+    assertThat(slow.eventsOf(1)).doesNotContain("4 k10");
+  }
+
+  private WatchStream stalledInTheLargeRevision(RecordingOutlet slow) {
+    WatchStream its = world.open(slow);
+    slow.takeOnly(5);
+    its.create(1, range("k", "l", 3));
+    world.settle();
+    assertThat(world.kv.openScans()).hasSize(1);
+    return its;
   }
 
   private static List<String> allEvents() {

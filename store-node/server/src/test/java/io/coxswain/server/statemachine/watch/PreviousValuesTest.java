@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Events carry `prev_kv` on every path to a watcher, as far as the memory for watches allows.
+/// Events carry `prev_kv` on every path to a watcher, or the watcher is cancelled.
 ///
 /// Revision 2 creates keys of 1 MiB, and revision 4 deletes or overwrites them. Revisions 3 and 5 are small.
 class PreviousValuesTest {
@@ -62,12 +62,11 @@ class PreviousValuesTest {
 
   @ParameterizedTest
   @MethodSource("cases")
-  void valuesBeyondMemoryArriveInFragmentsOrAreOmitted(Path path, Client client, boolean delete) {
+  void valuesBeyondMemoryArriveInFragmentsOrInOneLongResponse(
+      Path path, Client client, boolean delete) {
     watch(path, client, MANY, delete);
 
-    assertThat(eventsOfTheChange(1))
-        .filteredOn(PreviousValuesTest::hasLargePrevKv)
-        .hasSize(client == Client.OTHER ? FITTING : MANY);
+    assertThat(eventsOfTheChange(1)).hasSize(MANY).allMatch(PreviousValuesTest::hasLargePrevKv);
     assertThat(responsesOfTheChange(1))
         .allMatch(response -> response.events().size() <= FITTING || client == Client.OTHER)
         .extracting(Notice.Events::fragment)
@@ -104,20 +103,96 @@ class PreviousValuesTest {
     assertThat(world.counts().synced()).isEqualTo(MANY);
   }
 
-  @Test
-  void aCompactionDoesNotCancelAWatcherWhoseRevisionIsInTheRing() {
+  static Stream<Arguments> compactions() {
+    return Stream.of(Client.values())
+        .flatMap(client -> Stream.of(CHANGE, CHANGE + 1).map(at -> Arguments.of(client, at)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("compactions")
+  void aCompactionInTheMiddleOfAResponseTakesNothingAway(Client client, long compacted) {
+    outlet = client == Client.GO ? RecordingOutlet.ofGoClient() : new RecordingOutlet();
     WatchStream stream = world.open(outlet);
-    world.putOf("v".repeat(MIB), keys("", FEW));
+    world.putOf("v".repeat(MIB), keys("", MANY));
     world.put("other");
-    stream.create(1, spec("k", "l", 0, false));
+    stream.create(1, spec("k", "l", 0, client == Client.ASKS_FOR_FRAGMENTS));
     world.settle();
-    world.putQuietly(keys("-", FEW));
-    world.putQuietly("k");
-    world.compact(CHANGE + 1);
+    outlet.takeOnly(1);
+    world.put(keys("-", MANY));
+    world.put("other");
+
+    world.compact(compacted);
+    outlet.takeOnly(Integer.MAX_VALUE);
+    stream.onReady();
     world.settle();
 
-    assertThat(outlet.eventsOf(1)).hasSize(FEW + 1).endsWith("5 k");
-    assertThat(outlet.heard()).noneMatch(Notice.Cancelled.class::isInstance);
+    assertThat(eventsOfTheChange(1)).hasSize(MANY).allMatch(PreviousValuesTest::hasLargePrevKv);
+    assertThat(world.counts().synced()).isOne();
+    assertThat(world.kv.openScans()).isEmpty();
+  }
+
+  enum Loss {
+    COMPACTED_AT_THE_CHANGE,
+    COMPACTED_AFTER_THE_CHANGE,
+    DAMAGED
+  }
+
+  static Stream<Arguments> losses() {
+    return Stream.of(Loss.values())
+        .flatMap(loss ->
+            Stream.of(Path.LIVE, Path.FROM_THE_RING, Path.FROM_THE_HISTORY)
+                .map(path -> Arguments.of(loss, path)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("losses")
+  void aValueThatIsGoneCancelsOnlyTheWatchersThatNeedIt(Loss loss, Path path) {
+    world = new WatchWorld(path == Path.FROM_THE_HISTORY ? 1 : 100 * MIB);
+    WatchStream stream = world.open(outlet);
+    world.put("k1", "k2");
+    world.put("other");
+    stream.create(1, spec("k", "l", 0, false));
+    stream.create(2, WatchWorld.range("k", "l", 0));
+    world.settle();
+    outlet.takeOnly(path == Path.LIVE ? Integer.MAX_VALUE : 0);
+    world.putQuietly("k1", "-k2");
+    world.putQuietly("k3");
+    if (path != Path.LIVE) {
+      world.settle();
+    }
+
+    switch (loss) {
+      case COMPACTED_AT_THE_CHANGE -> world.compact(CHANGE);
+      case COMPACTED_AFTER_THE_CHANGE -> world.compact(CHANGE + 1);
+      case DAMAGED -> world.kv.damagePreviousValues();
+    }
+    outlet.takeOnly(Integer.MAX_VALUE);
+    stream.onReady();
+    world.settle();
+
+    assertThat(outlet.eventsOf(1)).isEmpty();
+    assertThat(outlet.heard())
+        .contains(
+            new Notice.Cancelled(
+                1, CHANGE + 1, world.kv.compacted(), loss == Loss.DAMAGED ? CatchUp.DAMAGED : ""));
+    boolean eventsAreGone =
+        loss == Loss.COMPACTED_AFTER_THE_CHANGE && path == Path.FROM_THE_HISTORY;
+    assertThat(outlet.eventsOf(2)).hasSize(eventsAreGone ? 0 : 3);
+    assertThat(world.kv.openScans()).isEmpty();
+  }
+
+  @Test
+  void aWatchThatStartsAtTheCompactedRevisionGetsItWithoutPreviousValues() {
+    world.put("k");
+    world.put("k");
+    world.put("-k");
+    world.compact(3);
+
+    world.open(outlet).create(1, spec("k", "l", 3, false));
+    world.settle();
+
+    assertThat(outlet.eventsOf(1)).containsExactly("3 k", "4 -k");
+    assertThat(eventsOfTheChange(1)).singleElement().matches(Event::hasPrevKv);
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.coxswain.server.statemachine.watch;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.ByteString;
 import io.coxswain.api.mvcc.Event;
 import io.coxswain.server.limits.memory.Holder;
@@ -18,6 +20,18 @@ final class RecordingOutlet implements WatchOutlet {
   private Holder holder = Holder.INTERNAL;
   private final Set<ByteString> forbiddenKeys = new HashSet<>();
   private boolean ended;
+  private boolean midResponse;
+
+  /// The most events that one message can hold.
+  int eventsPerMessageMax = Integer.MAX_VALUE;
+
+  /// The result of [#unreadNanos()].
+  long unreadNanos;
+
+  /// Whether the lane may abort the stream.
+  boolean expectsAbort;
+
+  boolean aborted;
 
   static RecordingOutlet ofUser(String user) {
     RecordingOutlet outlet = new RecordingOutlet();
@@ -34,6 +48,33 @@ final class RecordingOutlet implements WatchOutlet {
   @Override
   public boolean joinsFragments() {
     return joinsFragments;
+  }
+
+  /// Hears a response when its last piece arrives, and takes a pause for each piece.
+  @Override
+  public Optional<PiecewiseResponse> newPiecewiseResponse(long watchId, long revision) {
+    List<Event> reserved = new ArrayList<>();
+    List<Event> sent = new ArrayList<>();
+    return Optional.of(
+        new PiecewiseResponse() {
+          @Override
+          public boolean tryReserve(List<Event> events) {
+            reserved.addAll(events);
+            return reserved.size() <= eventsPerMessageMax;
+          }
+
+          @Override
+          public void send(List<Event> events, boolean last) {
+            assertThat(isReady()).as("the client is ready for a piece").isTrue();
+            sent.addAll(events);
+            room--;
+            midResponse = !last;
+            if (last) {
+              assertThat(sent.equals(reserved)).as("the length is as announced").isTrue();
+              heard.add(new Notice.Events(watchId, revision, sent, false));
+            }
+          }
+        });
   }
 
   @Override
@@ -76,16 +117,18 @@ final class RecordingOutlet implements WatchOutlet {
 
   @Override
   public long unreadNanos() {
-    return 0;
+    return unreadNanos;
   }
 
   @Override
   public void abort() {
-    throw new AssertionError("nothing waits here");
+    assertThat(expectsAbort).as("an abort is expected").isTrue();
+    aborted = true;
   }
 
   @Override
   public void send(Notice notice) {
+    assertThat(midResponse).as("%s comes between two pieces", notice.getClass()).isFalse();
     heard.add(notice);
     room--;
   }

@@ -8,11 +8,13 @@ import io.coxswain.server.limits.memory.Ledger;
 import io.coxswain.server.limits.memory.MemoryPlan;
 import io.coxswain.server.limits.pacing.FakePacing;
 import io.coxswain.server.statemachine.watch.WatchStream.WatchSpec;
+import io.coxswain.server.storage.mvcc.ChangeCursor;
 import io.coxswain.server.storage.mvcc.KvRangeResult;
 import io.coxswain.server.storage.mvcc.KvReads;
 import io.coxswain.server.storage.mvcc.RangeQuery;
 import io.coxswain.server.storage.mvcc.RangeScan;
 import io.coxswain.server.storage.mvcc.ReadCost;
+import io.coxswain.server.storage.mvcc.RevisionScan;
 import io.coxswain.server.storage.mvcc.ToyKv;
 import java.util.List;
 import java.util.function.Predicate;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class WatchWorld {
   static final long PROGRESS_SECONDS = 600;
 
-  private final ToyKv kv = new ToyKv();
+  final ToyKv kv = new ToyKv();
   private final FakeClock clock = new FakeClock();
   private final Crank<WatchLane.Wake> crank = new Crank<>(clock, 1);
   private final WatchLane lane;
@@ -33,7 +35,8 @@ final class WatchWorld {
 
   WatchWorld(long ringBytesMax) {
     var settings = new WatchLane.Settings(ringBytesMax, 1000, PROGRESS_SECONDS * 1_000_000_000L);
-    lane = new WatchLane(crank, settings, new Reads(kv), kv::historyFrom, clock, memory, pacing);
+    Reads reads = new Reads(kv);
+    lane = new WatchLane(crank, settings, reads, reads, clock, memory, pacing);
     crank.run(lane);
   }
 
@@ -113,7 +116,17 @@ final class WatchWorld {
     return ByteString.copyFromUtf8(text);
   }
 
-  private record Reads(ToyKv kv) implements KvReads {
+  private record Reads(ToyKv kv) implements KvReads, PastChanges {
+    @Override
+    public ChangeCursor openCursor(long revision) {
+      return kv.historyFrom(revision);
+    }
+
+    @Override
+    public RevisionScan scanRevision(long revision) {
+      return kv.scanRevision(revision);
+    }
+
     @Override
     public KvRangeResult range(RangeQuery query, ReadCost max) {
       throw new UnsupportedOperationException("watchers read changes, not ranges");

@@ -175,6 +175,11 @@ public final class TimedBackend {
             }
 
             @Override
+            public Optional<PiecewiseResponse> newPiecewiseResponse(long watchId, long revision) {
+              return outlet.newPiecewiseResponse(watchId, revision);
+            }
+
+            @Override
             public WatchAccount account() {
               return outlet.account();
             }

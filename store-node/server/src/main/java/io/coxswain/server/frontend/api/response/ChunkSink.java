@@ -1,7 +1,11 @@
 package io.coxswain.server.frontend.api.response;
 
+import static com.google.protobuf.CodedOutputStream.computeMessageSize;
+
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.coxswain.server.limits.memory.CallOrigin;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +38,11 @@ public interface ChunkSink {
   /// `RangeResponse`.
   default boolean acceptsAnyMessage() {
     return true;
+  }
+
+  /// Returns the size that messages take as elements of a repeated field, in the client's encoding.
+  default long sizeOfElements(int fieldNumber, List<? extends Message> elements) {
+    return elements.stream().mapToLong(each -> computeMessageSize(fieldNumber, each)).sum();
   }
 
   /// Returns the maximum size of one write. Progress is visible only when a write completes, so

@@ -105,7 +105,7 @@ public final class RangeResponses {
             grant -> {
               call.whenEnded(grant::release);
               grant.suspendStallTimeout();
-              RangeScan scan = kv.scan(query, budget.largeResponseQueue().bytesMax() / 4);
+              RangeScan scan = kv.scan(query, budget.sortBytesMax());
               call.whenEnded(scan::close);
               return SteppedScan.prepare(scan, loop)
                   .thenApply(prepared -> chunkedResult(prepared, grant, call, loop));

@@ -25,8 +25,8 @@ public final class RangeStreamSender {
   /// The target size of a chunk. Its last key-value pair may exceed it.
   static final int CHUNK_BYTES = 256 << 10;
 
-  /// The memory limit for sorting. It is small because no budget accounts for it.
-  private static final int SORTED_BYTES_MAX = 32 << 10;
+  /// A sort that needs more memory than this reserves it from the [ResponseBudget].
+  private static final int UNRESERVED_SORT_BYTES = 32 << 10;
 
   private final KvReads kv;
   private final RangeRequest request;
@@ -45,6 +45,10 @@ public final class RangeStreamSender {
 
   /// The memory for the current chunk, held until the client has read it.
   private ResponseBudget.@Nullable Grant grant;
+
+  /// The memory reserved for a large sort, or 0. Such a call keeps one grant for the sort and its
+  /// chunks until it ends, because calls that wait while they hold memory could deadlock.
+  private long sortBytes;
 
   /// The size of the last chunk sent, or 0 before the first.
   private long lastBytes;
@@ -82,25 +86,26 @@ public final class RangeStreamSender {
       fail(failure);
       return;
     }
-    openScan(request);
+    call.whenEnded(this::onCallEnded);
+    openScan();
   }
 
-  /// Opens the scan. If the request has a sort target but no sort order, a small range is sorted,
-  /// as in etcd. A large range is returned in key order, whereas etcd sorts each chunk.
-  private void openScan(RangeRequest wanted) {
-    boolean sorted = wanted.getSortTarget() != RangeRequest.SortTarget.KEY;
+  /// Opens the scan. A request with a sort target is sorted as a whole, whereas etcd sorts each
+  /// chunk.
+  private void openScan() {
+    boolean sorted = request.getSortTarget() != RangeRequest.SortTarget.KEY;
+    long heldBytesMax = sorted ? Math.max(sortBytes, UNRESERVED_SORT_BYTES) : 0;
     try {
       authorize.run(); // Authorize first, because the scan's errors reveal which revisions exist.
-      RangeScan begun = kv.scan(RangeTranslation.toQuery(wanted), sorted ? SORTED_BYTES_MAX : 0);
+      RangeScan begun = kv.scan(RangeTranslation.toQuery(request), heldBytesMax);
       call.whenEnded(begun::close);
       authorize.run(); // Authorize again, after the scan has fixed its revision.
       replies.whenCompleteOnLoop(
-          SteppedScan.prepare(begun, replies.loops().backgroundExecutor(call.origin().holder())),
+          SteppedScan.prepare(begun, backgroundSteps()),
           (found, failure) -> {
-            if (sorted && failure instanceof RequestFailed && !done) {
-              // The range is too large to sort (the only RequestFailed from SteppedScan), so scan
-              // it in key order.
-              openScan(wanted.toBuilder().clearSortTarget().build());
+            // The only RequestFailed from SteppedScan says that the range is too large to sort.
+            if (sorted && sortBytes == 0 && failure instanceof RequestFailed && !done) {
+              sortInReservedMemory();
             } else {
               onScanPrepared(found, failure);
             }
@@ -110,6 +115,29 @@ public final class RangeStreamSender {
     }
   }
 
+  private void sortInReservedMemory() {
+    sortBytes = budget.sortBytesMax();
+    CompletableFuture<ResponseBudget.Grant> reservation =
+        budget.largeResponseQueue().reserve(sortBytes + CHUNK_BYTES, false, call);
+    var _ = reservation.thenAccept(ResponseBudget.Grant::suspendStallTimeout);
+    replies.whenCompleteOnLoop(
+        reservation,
+        (granted, refused) -> {
+          if (granted == null) {
+            fail(Objects.requireNonNull(refused));
+          } else if (done) {
+            granted.release();
+          } else {
+            grant = granted;
+            openScan();
+          }
+        });
+  }
+
+  private Executor backgroundSteps() {
+    return replies.loops().backgroundExecutor(call.origin().holder());
+  }
+
   private void onScanPrepared(@Nullable RangeScan found, @Nullable Throwable failure) {
     if (found == null) {
       fail(Objects.requireNonNull(failure));
@@ -117,7 +145,6 @@ public final class RangeStreamSender {
     }
     scan = found;
     bytesLeft = found.summary().messageBytes();
-    call.whenEnded(this::onCallEnded);
     sendWhenReady();
   }
 
@@ -137,16 +164,9 @@ public final class RangeStreamSender {
   /// built as background steps, so that a fast reader cannot monopolize the event loop.
   private void sendWhenReady() {
     if (scan != null && !done && !waiting && client.isReady()) {
-      releaseChunkMemory();
-      CompletableFuture<ResponseBudget.Grant> reservation =
-          budget
-              .queueFor(scan.summary().messageBytes())
-              .reserve(Math.max(lastBytes, CHUNK_BYTES), lastBytes > 0, call);
+      CompletableFuture<ResponseBudget.Grant> reservation = reserveChunk(scan);
       waiting = true;
-      Executor steps =
-          lastBytes == 0 && reservation.isDone()
-              ? Runnable::run
-              : replies.loops().backgroundExecutor(call.origin().holder());
+      Executor steps = lastBytes == 0 && reservation.isDone() ? Runnable::run : backgroundSteps();
       var _ = reservation.thenAccept(ResponseBudget.Grant::suspendStallTimeout);
       var _ =
           reservation.whenCompleteAsync(
@@ -163,6 +183,16 @@ public final class RangeStreamSender {
     }
   }
 
+  private CompletableFuture<ResponseBudget.Grant> reserveChunk(RangeScan from) {
+    if (sortBytes > 0) {
+      return CompletableFuture.completedFuture(Objects.requireNonNull(grant));
+    }
+    releaseChunkMemory();
+    return budget
+        .queueFor(from.summary().messageBytes())
+        .reserve(Math.max(lastBytes, CHUNK_BYTES), lastBytes > 0, call);
+  }
+
   private void sendNext(ResponseBudget.Grant granted) {
     if (done || scan == null) {
       granted.release();
@@ -171,8 +201,8 @@ public final class RangeStreamSender {
     grant = granted;
     try {
       RangeResponse.Builder chunk = nextChunk(scan);
-      granted.resize(lastBytes);
-      granted.recordProgress(0);
+      granted.resize(sortBytes + lastBytes);
+      granted.recordProgress(lastBytes);
       if (bytesLeft == 0) {
         sendLast(chunk, scan.summary());
       } else {

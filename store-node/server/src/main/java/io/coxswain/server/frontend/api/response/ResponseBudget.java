@@ -69,6 +69,11 @@ public final class ResponseBudget {
     return large;
   }
 
+  /// The most memory that one range may use for sorting.
+  long sortBytesMax() {
+    return large.bytesMax() / 4;
+  }
+
   /// Returns the pool for a response of this size.
   public Queue queueFor(long bytes) {
     return bytes <= SMALL_BYTES_MAX ? small : large;

@@ -13,7 +13,7 @@ enum TooLarge {
           + " transaction"),
   SORTED_RANGE(
       "the range has too many keys to sort in memory; request fewer keys, set a limit, or omit the"
-          + " sort order to get the keys sorted by key"),
+          + " sort order and target to get the keys sorted by key"),
   MESSAGE(
       "the response does not fit in one gRPC message; read the keys in pages (limit), or use"
           + " keys_only or count_only"),

@@ -1,12 +1,15 @@
 package io.coxswain.server.frontend.api.watch;
 
 import com.google.common.collect.Iterables;
+import com.google.protobuf.ByteString;
 import io.coxswain.api.etcd.WatchCreateRequest;
 import io.coxswain.api.etcd.WatchResponse;
+import io.coxswain.api.mvcc.Event;
 import io.coxswain.server.frontend.api.access.Access;
 import io.coxswain.server.frontend.api.access.CallerIdentity;
 import io.coxswain.server.frontend.api.metrics.SampledCall;
 import io.coxswain.server.frontend.api.response.Headers;
+import io.coxswain.server.frontend.api.response.WatchPieces;
 import io.coxswain.server.statemachine.contract.Faults;
 import io.coxswain.server.statemachine.watch.WatchAccount;
 import io.coxswain.server.statemachine.watch.WatchOutlet;
@@ -18,10 +21,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Sends a watch stream's responses to a gRPC client. The `WatchHub` sends from the watch lane, and
-/// [WatchRequestHandler] sends from the client's event loop, so a lock serializes the messages.
+/// [WatchRequestHandler] ends the call from the client's event loop, so a lock serializes the messages.
 public final class GrpcWatchOutlet implements WatchOutlet {
   /// The watch ID of a response that belongs to no particular watcher.
-  static final long NO_WATCH_ID = -1;
+  private static final long NO_WATCH_ID = -1;
+
+  /// The most bytes of events in one response: a gRPC message's limit, less room for the header.
+  private static final int EVENT_BYTES_MAX = Integer.MAX_VALUE - 1024;
 
   private final ServerCallStreamObserver<WatchResponse> client;
   private final Headers headers;
@@ -35,6 +41,9 @@ public final class GrpcWatchOutlet implements WatchOutlet {
   private final @Nullable WatchCall<?, ?> call = WatchCall.current();
 
   private boolean closed;
+
+  /// Whether the client has been sent the beginning of a message, but not its end.
+  private boolean midMessage;
 
   /// Whether the call ends as soon as its client has read all responses.
   private volatile boolean ending;
@@ -67,7 +76,12 @@ public final class GrpcWatchOutlet implements WatchOutlet {
 
   @Override
   public synchronized void send(Notice notice) {
-    if (closed || ending || client.isCancelled()) {
+    if (!isOpen()) {
+      return;
+    }
+    if (midMessage) {
+      closed = true;
+      abort();
       return;
     }
     if (call != null
@@ -77,7 +91,14 @@ public final class GrpcWatchOutlet implements WatchOutlet {
       sendLarge(events, call);
       return;
     }
-    WatchResponse message = toWire(notice, headers);
+    sendMessage(toWire(notice, headers));
+  }
+
+  private boolean isOpen() {
+    return !closed && !ending && !client.isCancelled();
+  }
+
+  private void sendMessage(WatchResponse message) {
     boolean packed = call != null && call.wouldBeBatched(message);
     client.onNext(message);
     unread.recordSent(message.getSerializedSize(), packed);
@@ -91,6 +112,63 @@ public final class GrpcWatchOutlet implements WatchOutlet {
     List<SharedEvent> events = notice.events().stream().map(sharedEvents::of).toList();
     watchCall.sendLargeEvents(envelope, events);
     unread.recordSent(events);
+  }
+
+  @Override
+  public Optional<PiecewiseResponse> newPiecewiseResponse(long watchId, long revision) {
+    WatchResponse envelope =
+        toWire(new Notice.Events(watchId, revision, List.of(), false), headers);
+    return Optional.ofNullable(call).map(watchCall -> new Piecewise(envelope, watchCall));
+  }
+
+  private final class Piecewise implements PiecewiseResponse {
+    private final WatchResponse envelope;
+    private final WatchCall<?, ?> watchCall;
+    private long eventBytes;
+
+    Piecewise(WatchResponse envelope, WatchCall<?, ?> watchCall) {
+      this.envelope = envelope;
+      this.watchCall = watchCall;
+    }
+
+    @Override
+    public boolean tryReserve(List<Event> events) {
+      eventBytes += watchCall.sizeOf(events);
+      return eventBytes <= EVENT_BYTES_MAX;
+    }
+
+    @Override
+    public void send(List<Event> events, boolean last) {
+      synchronized (GrpcWatchOutlet.this) {
+        if (!isOpen()) {
+          return;
+        }
+        if (watchCall.canBypassGrpc()) {
+          sendAsBytes(events);
+        } else {
+          sendToJsonGateway(events, last);
+        }
+        midMessage = !last;
+      }
+    }
+
+    private void sendAsBytes(List<Event> events) {
+      ByteString fields = WatchResponse.newBuilder().addAllEvents(events).build().toByteString();
+      if (midMessage) {
+        watchCall.continueMessage(fields);
+      } else {
+        watchCall.beginMessage(envelope, fields, (int) eventBytes);
+      }
+      unread.recordSent(fields.size(), false);
+    }
+
+    private void sendToJsonGateway(List<Event> events, boolean last) {
+      WatchResponse.Builder piece = envelope.toBuilder().addAllEvents(events).setFragment(!last);
+      if (!midMessage) {
+        WatchPieces.markFirst(piece, eventBytes);
+      }
+      sendMessage(piece.build());
+    }
   }
 
   @Override

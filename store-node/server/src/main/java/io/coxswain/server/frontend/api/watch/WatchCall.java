@@ -5,6 +5,7 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.UnsafeByteOperations;
 import io.coxswain.api.etcd.WatchResponse;
+import io.coxswain.api.mvcc.Event;
 import io.coxswain.server.base.grpc.RawHeader;
 import io.coxswain.server.frontend.api.backend.CallerLoop;
 import io.coxswain.server.frontend.api.redirect.ClientKind;
@@ -50,7 +51,7 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private final Optional<ResumeRule> resumeRule;
   private Runnable onReady = () -> {};
 
-  /// Framed messages that wait until gRPC's own queue is empty. This field and those below are
+  /// Framed messages, or pieces of one, that wait until gRPC's own queue is empty. This field and those below are
   /// guarded by `this`.
   private final Queue<ByteString> waiting = new ArrayDeque<>();
 
@@ -136,7 +137,7 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
       begun = true;
       super.sendMessage(message);
     } else {
-      enqueue(frameMessage(envelope, List.of()));
+      enqueue(frameEnvelope(envelope, 0), PREFIX_BYTES);
     }
   }
 
@@ -165,15 +166,36 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   /// Sends a message followed by its large events. It must not be the stream's first message, which
   /// triggers the headers.
   void sendLargeEvents(WatchResponse envelope, List<SharedEvent> events) {
-    enqueue(frameMessage(envelope, events));
+    ByteString fields = ByteString.EMPTY;
+    for (SharedEvent event : events) {
+      fields = fields.concat(event.bytes());
+    }
+    beginMessage(envelope, fields, fields.size());
   }
 
-  private synchronized void enqueue(ByteString message) {
+  /// Like [#sendLargeEvents], but [#continueMessage] sends the rest of the events.
+  ///
+  /// @param fields the first events, encoded as fields of the message
+  /// @param eventBytes the encoded size of all events
+  void beginMessage(WatchResponse envelope, ByteString fields, int eventBytes) {
+    enqueue(frameEnvelope(envelope, eventBytes).concat(fields), PREFIX_BYTES);
+  }
+
+  void continueMessage(ByteString fields) {
+    enqueue(fields, 0);
+  }
+
+  /// Returns the size that events add to a response, in the client's encoding.
+  long sizeOf(List<Event> events) {
+    return sink.sizeOfElements(WatchResponse.EVENTS_FIELD_NUMBER, events);
+  }
+
+  private synchronized void enqueue(ByteString chunk, int framingBytes) {
     if (ended) {
       return;
     }
-    waiting.add(message);
-    sentBytes.accept(message.size() - PREFIX_BYTES);
+    waiting.add(chunk);
+    sentBytes.accept(chunk.size() - framingBytes);
     if (waiting.size() == 1) {
       loop.execute(this::sendQueuedMessages);
     }
@@ -236,14 +258,9 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     return UnsafeByteOperations.unsafeWrap(packed.array());
   }
 
-  /// Adds gRPC's message framing, without copying the events.
-  ///
-  /// @param envelope the fields that precede the events
-  private static ByteString frameMessage(MessageLite envelope, List<SharedEvent> events) {
-    int length = envelope.getSerializedSize();
-    for (SharedEvent event : events) {
-      length += event.bytes().size();
-    }
+  /// Encodes the start of a message: gRPC's framing, and the fields that precede the events.
+  private static ByteString frameEnvelope(MessageLite envelope, int eventBytes) {
+    int length = envelope.getSerializedSize() + eventBytes;
     byte[] head = new byte[PREFIX_BYTES + envelope.getSerializedSize()];
     ByteBuffer.wrap(head).putInt(1, length); // Byte 0 is the compression flag, which stays 0.
     try {
@@ -252,11 +269,7 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     } catch (IOException impossible) {
       throw new UncheckedIOException("cannot write to an in-memory buffer", impossible);
     }
-    ByteString message = UnsafeByteOperations.unsafeWrap(head);
-    for (SharedEvent event : events) {
-      message = message.concat(event.bytes());
-    }
-    return message;
+    return UnsafeByteOperations.unsafeWrap(head);
   }
 
   private void onWriteDone() {

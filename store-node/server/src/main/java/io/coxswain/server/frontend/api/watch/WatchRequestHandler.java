@@ -14,10 +14,8 @@ import io.coxswain.server.frontend.api.access.Access;
 import io.coxswain.server.frontend.api.access.CallerIdentity;
 import io.coxswain.server.frontend.api.redirect.Redirects;
 import io.coxswain.server.statemachine.watch.WatchHub;
-import io.coxswain.server.statemachine.watch.WatchOutlet.Notice;
 import io.coxswain.server.statemachine.watch.WatchStream;
 import io.coxswain.server.statemachine.watch.WatchStream.WatchSpec;
-import io.coxswain.server.storage.mvcc.KvReads;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 
@@ -25,7 +23,6 @@ import io.grpc.stub.StreamObserver;
 public final class WatchRequestHandler implements StreamObserver<WatchRequest> {
   private static final ByteString SMALLEST_KEY = ByteString.copyFrom(new byte[1]);
 
-  private final KvReads kv;
   private final Access access;
   private final CallerIdentity caller = CallerIdentity.current();
   private final int keyBytesMax;
@@ -37,12 +34,10 @@ public final class WatchRequestHandler implements StreamObserver<WatchRequest> {
   ///     could never be stored
   public WatchRequestHandler(
       WatchHub hub,
-      KvReads kv,
       Access access,
       int keyBytesMax,
       GrpcWatchOutlet outlet,
       ServerCallStreamObserver<WatchResponse> client) {
-    this.kv = kv;
     this.access = access;
     this.keyBytesMax = keyBytesMax;
     this.outlet = outlet;
@@ -83,18 +78,18 @@ public final class WatchRequestHandler implements StreamObserver<WatchRequest> {
 
   private void createWatcher(WatchCreateRequest request) {
     if (request.getStartRevision() < 0) {
-      rejectWatcher(WireError.COMPACTED.text());
+      stream.reject(WireError.COMPACTED.text());
       return;
     }
     if ((long) request.getKey().size() + request.getRangeEnd().size() > keyBytesMax) {
-      rejectWatcher(WireError.REQUEST_TOO_LARGE.text());
+      stream.reject(WireError.REQUEST_TOO_LARGE.text());
       return;
     }
     ByteString from = request.getKey().isEmpty() ? SMALLEST_KEY : request.getKey();
     try {
       access.requireAuthorized(caller, request.toBuilder().setKey(from).build());
     } catch (RequestFailed denied) {
-      rejectWatcher(toGoErrorText(denied));
+      stream.reject(toGoErrorText(denied));
       return;
     }
     stream.create(
@@ -108,13 +103,6 @@ public final class WatchRequestHandler implements StreamObserver<WatchRequest> {
             request.getFiltersList().contains(FilterType.NOPUT),
             request.getFiltersList().contains(FilterType.NODELETE),
             request.getFragment()));
-  }
-
-  private void rejectWatcher(String reason) {
-    if (!outlet.isReady()) {
-      throw new RequestFailed(WireError.TOO_MANY_REQUESTS); // The client is not reading.
-    }
-    outlet.send(new Notice.Cancelled(GrpcWatchOutlet.NO_WATCH_ID, kv.currentRevision(), 0, reason));
   }
 
   /// Formats the error as Go prints a gRPC error, because clients match on that text.

@@ -46,6 +46,7 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
   private @Nullable ClientCall<Q, R> call;
   private @Nullable R response;
   private final JsonRange rangeSink;
+  private final JsonLines lines;
   private boolean begun;
 
   /// Whether the call was cancelled. A sick member can do that while it is handed a request, by
@@ -62,6 +63,7 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
     this.services = services;
     this.method = method;
     this.rangeSink = new JsonRange(exchange);
+    this.lines = new JsonLines(exchange);
     this.streaming = !method.getType().serverSendsOneMessage();
   }
 
@@ -140,8 +142,10 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
   @Override
   public void onMessage(R message) {
     if (streaming) {
-      exchange.runOnLoop(
-          () -> send(new JsonChunks("{\"result\":", message, "}\n"), this::requestNext));
+      exchange.runOnLoop(() -> {
+        begin();
+        send(lines.print(message), this::requestNext);
+      });
     } else {
       response = message;
       requestNext();
@@ -168,17 +172,15 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
     Objects.requireNonNull(call).request(1);
   }
 
-  private void send(JsonChunks text, Runnable written) {
+  private void begin() {
     if (!begun) {
       begun = true;
       exchange.beginResponse(200, Map.of("content-type", HttpReply.JSON));
     }
+  }
+
+  private void send(JsonChunks text, Runnable written) {
     sending = true;
-    if (streaming) {
-      // Send the whole message as one HTTP chunk, because clients such as etcd3gw parse each chunk
-      // of a stream as one JSON document.
-      exchange.joinNextWrites(text.countRemainingBytes());
-    }
     exchange.sendChunks(
         text,
         _ -> {},
@@ -198,6 +200,8 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
       } else {
         exchange.abort();
       }
+    } else if (lines.isMidLine()) {
+      exchange.abort();
     } else if (begun) {
       if (!status.isOk()) {
         exchange.sendChunk(ByteString.copyFromUtf8(errorLine(status)), () -> {});
@@ -221,6 +225,7 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
     if (whole == null || whole.getSerializedSize() <= WHOLE_BYTES_MAX) {
       exchange.respond(HttpReply.of(200, HttpReply.JSON, whole == null ? "" : Json.print(whole)));
     } else {
+      begin();
       send(new JsonChunks("", whole, ""), exchange::endResponse);
     }
   }

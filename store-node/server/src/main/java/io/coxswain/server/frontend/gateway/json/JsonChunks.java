@@ -44,8 +44,18 @@ final class JsonChunks implements Iterator<ByteString> {
   /// @param before the text to print before the message
   /// @param after the text to print after the message
   JsonChunks(String before, Message message, String after) {
+    this(before, List.of(message), after);
+  }
+
+  /// Prints several messages, with commas between them.
+  JsonChunks(String before, List<? extends Message> messages, String after) {
     remainingParts.add(new Part.Text(before));
-    remainingParts.add(new Part.Whole(message));
+    for (Message message : messages) {
+      if (remainingParts.size() > 1) {
+        remainingParts.add(COMMA);
+      }
+      remainingParts.add(new Part.Whole(message));
+    }
     remainingParts.add(new Part.Text(after));
   }
 

@@ -2,6 +2,7 @@ package io.coxswain.server.frontend.gateway.json;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import io.coxswain.api.etcd.RangeResponse;
 import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.server.frontend.api.response.ChunkSink;
@@ -11,6 +12,7 @@ import io.coxswain.server.limits.memory.CallOrigin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -69,6 +71,11 @@ final class JsonRange implements ChunkSink {
   @Override
   public boolean acceptsAnyMessage() {
     return false;
+  }
+
+  @Override
+  public long sizeOfElements(int fieldNumber, List<? extends Message> elements) {
+    return JsonLines.sizeOfElements(elements);
   }
 
   /// Prevents chunks from being split, because only whole protobuf fields can be printed as JSON.
