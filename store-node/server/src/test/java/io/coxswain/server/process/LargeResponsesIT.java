@@ -86,8 +86,8 @@ class LargeResponsesIT {
     URI url = URI.create(member.clientUrl());
     try (Socket socket = new Socket(url.getHost(), url.getPort())) {
       String body = JsonFormat.printer().print(watchOf("json"));
-      String head = "POST /v3/watch HTTP/1.1\r\nHost: a\r\nContent-Length: %d\r\n\r\n";
-      socket.getOutputStream().write((head.formatted(body.length()) + body).getBytes(US_ASCII));
+      String head = "POST /v3/watch HTTP/1.1\r\nHost: a\r\nContent-Length: " + body.length();
+      socket.getOutputStream().write((head + "\r\n\r\n" + body).getBytes(US_ASCII));
       BufferedReader in =
           new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
       assertThat(in.lines().takeWhile(line -> !line.isEmpty()).toList())
