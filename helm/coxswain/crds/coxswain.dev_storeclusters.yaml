@@ -2341,7 +2341,9 @@ spec:
                         \ lacks. The operator deletes each when a new member needs\
                         \ its name."
                       items:
+                        maxLength: 36
                         type: "string"
+                      maxItems: 64
                       type: "array"
                     survivor:
                       description: "Name of the pod whose data the cluster is recovered\

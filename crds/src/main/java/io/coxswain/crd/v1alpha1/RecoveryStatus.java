@@ -30,5 +30,5 @@ public record RecoveryStatus(
             "Set if the recovery follows a restore of the volumes: the UIDs of the PVCs that hold"
                 + " nothing which the survivor lacks. The operator deletes each when a new member"
                 + " needs its name.")
-        @Nullable List<String> supersededVolumes)
+        @Size(max = 64) @Nullable List<@Size(max = 36) String> supersededVolumes)
     implements RecoveryStatusBuilder.With {}
