@@ -11,6 +11,7 @@ import io.coxswain.api.peer.RecallReply;
 import io.coxswain.api.peer.RecallRequest;
 import io.coxswain.api.peer.RetainedFilesRequest;
 import io.coxswain.api.telemetry.Finding;
+import io.coxswain.harness.Checkout;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.Release;
 import io.coxswain.server.base.tls.TestCertificate;
@@ -102,14 +103,20 @@ class MemberCertificatesIT {
   @Test
   void aMemberThatIsRolledBackKeepsItsPlaceWithAnyCertificate() throws Exception {
     prepare("a", "b");
-    cluster.startAll();
+    List<String> released = List.of(Release.last().launcher().toString());
     MemberProcess a = cluster.member("a");
     MemberProcess b = cluster.member("b");
+    // An initial member of the last release keeps the feature level from being raised.
+    b.useProgram(released);
+    cluster.startAll();
+    b.stop();
+    b.useProgram(List.of(Checkout.launcher().toString()));
+    b.start();
     a.await("to reject the application", () -> !actsAsMember("app", "a"));
 
     b.stop();
     issueWithoutNames("b-calls");
-    b.useProgram(List.of(Release.last().launcher().toString()));
+    b.useProgram(released);
     b.start();
 
     b.await("to reach a", () -> describe(b).getLinksList().stream().anyMatch(Link::getConnected));
