@@ -111,10 +111,11 @@ class HashVerdictIT {
     awaitAlarmFor(named);
 
     assertThat(second.pairs("key-0", "key-00")).containsEntry("key-0", "valud");
+    // A slow restart can make c need a snapshot too.
     assertThat(awaitVerdict())
         .isInstanceOfSatisfying(
             HashVerdict.Undecided.class,
-            verdict -> assertThat(verdict.why()).startsWith("b received a snapshot"));
+            verdict -> assertThat(verdict.why()).matches("[bc] received a snapshot.*"));
   }
 
   private MemberId corruptVictim() throws Exception {
